@@ -50,7 +50,22 @@ it.each([
   expect([shapeOfCommand(words, (text) => text), kindOfCommands([words])]).toEqual([name, kind]);
 });
 
+it('an answer says as data whether the command has failed or found nothing', () => {
+  const lines = ['+OK', ':1', '_', '$-1', ':0', ':4242', '-WRONGTYPE secret', ''];
+  const kinds = lines.map((line) => answerOf(line).kind);
+  expect(kinds).toEqual(['ok', 'ok', 'nothing', 'nothing', 'nothing', 'value', 'error', 'other']);
+});
+
 it('an answer shows no value', () => {
   const lines = ['+OK', '_', '$-1', ':1', ':4242', '+secret', '$6', '-WRONGTYPE secret'];
-  expect(lines.map(answerOf)).toEqual(['OK', 'nil', 'nil', '1', 'a value', 'a value', 'a value', 'error WRONGTYPE']);
+  expect(lines.map((line) => answerOf(line).text)).toEqual([
+    'OK',
+    'nil',
+    'nil',
+    '1',
+    'a value',
+    'a value',
+    'a value',
+    'error WRONGTYPE',
+  ]);
 });

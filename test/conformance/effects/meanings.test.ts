@@ -1,11 +1,11 @@
 /** Signs of answers, and which differences between two answers are only ids and times. */
 import { expect, it } from 'vitest';
+import { meaningOf } from '../../../conformance/roles/effects/drivers/response-meanings.ts';
 import {
   doubtfulSuccess,
-  meaningOf,
   shapeOf,
   usualAnswersIn,
-} from '../../../conformance/roles/effects/drivers/response-meanings.ts';
+} from '../../../conformance/roles/effects/drivers/response-shapes.ts';
 import type { Meanings } from '../../../conformance/roles/effects/file/answer-schema.ts';
 import type { CallEvent } from '../../../conformance/roles/effects/history/events.ts';
 

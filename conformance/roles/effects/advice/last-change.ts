@@ -11,7 +11,7 @@ import type { Effect } from '../file/spec.ts';
 import { type CallEvent, callsIn, changesIn, type Event, isRestart, PROGRAM } from '../history/events.ts';
 import type { History, Span } from '../history/history.ts';
 import { closeOf, type Lane } from '../history/lanes.ts';
-import { INVARIANT_IS, isSql, queryFor, type Sighting } from '../history/records.ts';
+import { isSql, queryFor, type SightedValue, type Sighting } from '../history/records.ts';
 import { endOf, isClockStep, jobIn, sentAt, timeOf } from '../history/time.ts';
 import { type FailureContext, isTroubled } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
@@ -33,8 +33,8 @@ export interface LastChange {
 
 /** The record had one value when a reading began at `from`, and another when the next reading ended at `to`. */
 interface RecordChange extends Span {
-  readonly before: string;
-  readonly after: string;
+  readonly before: SightedValue;
+  readonly after: SightedValue;
 }
 
 const OUTSIDE_REQUESTS = 'outside any request';
@@ -96,14 +96,15 @@ function changesOfRecord(sightings: readonly Sighting[], order: string): readonl
   return ofOrder.flatMap((sighting, index) => {
     const previous = ofOrder[index - 1];
     if (previous === undefined) return [];
-    const before = previous.values.get(order) ?? '';
-    const after = sighting.values.get(order) ?? '';
-    return before === after ? [] : [{ before, after, from: previous.from, to: sighting.to }];
+    const before = previous.values.get(order);
+    const after = sighting.values.get(order);
+    if (before === undefined || after === undefined) return [];
+    return before.text === after.text ? [] : [{ before, after, from: previous.from, to: sighting.to }];
   });
 }
 
 function changeText({ before, after }: RecordChange, { finding }: FailureContext): string {
-  const went = `went from ${before} to ${after}`;
+  const went = `went from ${before.text} to ${after.text}`;
   const record = finding.isAtProvider ? `the record of ${finding.effect}` : finding.effect;
   return `In a replay, ${record} last ${went.length > MAX_EXCERPT ? 'changed' : went}`;
 }
@@ -121,12 +122,9 @@ function statementToBlame(change: RecordChange, failure: FailureContext): LastCh
   return { seen, call: onlyWrite ?? commit };
 }
 
-/** A reading of a book or a list begins with the number of its items: "2 (paid, paid)". */
-const itemCountIn = (reading: string): number => Number.parseFloat(reading);
-
 /** Whether the record has changed in the direction of the violation. */
 function causesViolation(change: RecordChange, hasLaterWrites: boolean, { finding, events }: FailureContext): boolean {
-  const [before, after] = [itemCountIn(change.before), itemCountIn(change.after)];
+  const [before, after] = [change.before.itemCount ?? 0, change.after.itemCount ?? 0];
   /** After a later request or a later change at a provider, the record may be wrong because it failed to follow that. */
   const changesWhatIsExpected = (event: Event) =>
     changesIn(event).length > 0 || (event.type === 'call' && event.to === PROGRAM);
@@ -142,7 +140,7 @@ function causesViolation(change: RecordChange, hasLaterWrites: boolean, { findin
     case 'EFFECT-BOOKS':
       return isLastStep && after !== before;
     case 'EFFECT-INVARIANT':
-      return change.after === INVARIANT_IS.broken ? !hasLaterWrites : isLastStep;
+      return change.after.isBroken ? !hasLaterWrites : isLastStep;
     default:
       return false;
   }

@@ -1,4 +1,8 @@
-/** What a response promises if the work is left to a worker: the job is not lost, but it may be declined, or be given up. */
+/**
+ * What a response promises if the work is left to a worker. A `pending` response or a 202 promises that the job is not lost, so the
+ * checker demands its effects as after a success (`isPromisedJob`). There are two *excuses* for a missing effect (`excuseFor`):
+ * the provider has declined the job, or the worker has given up after errors.
+ */
 import { faultNamed, QUIRKS } from '../../../search/faults.ts';
 import { actionsBefore } from '../file/flows.ts';
 import { isRead, routeOf, type Spec } from '../file/spec.ts';
@@ -12,42 +16,56 @@ import { touchesOneOf, wordsOfQuery } from '../history/writers.ts';
 const ACCEPTED = 202;
 
 /**
- * Beside a worker, a `pending` response promises that its job gets done. That holds unless something other than a fault of the
- * worker or of a statement may have decided the matter: another request, time, or a provider's response to the server.
+ * Whether an operation that is still `pending` must get its effects. Faults at the worker or at a statement are no reason to
+ * lose its job. But something else may rightly have stopped it: another request, the passing of time, or a provider's response
+ * to the server.
  */
 export function isPromisedJob(operation: Operation, spec: Spec, history: History): boolean {
   if (spec.worker === undefined || operation.isPending !== true || operation.hasLateWebhooks) return false;
-  const action = spec.actions.find(({ name }) => name === operation.name);
-  const earlier = action === undefined ? [] : actionsBefore(action, spec).map(({ name }) => name);
-  const mayCompete = (other: Operation) => {
-    if (other.order !== operation.order) return action !== undefined;
-    if (wasRefused(other) || other === operation) return false;
-    return action === undefined
-      ? other.verb === 'abort' || other.verb === 'undo'
-      : ![action.name, ...earlier].includes(other.name);
-  };
-  const mayHaveDecided = ({ fault, worker, isStatement }: CallEvent) =>
-    fault !== null && worker === undefined && !isStatement;
-  return (
-    !history.hasClockJumped && !history.operations.some(mayCompete) && !callsIn(history.events).some(mayHaveDecided)
+  const hasCompetitor = history.operations.some((other) => mayCompete(other, operation, spec));
+  const hasFaultOutsideJob = callsIn(history.events).some(
+    ({ fault, worker, isStatement }) => fault !== null && worker === undefined && !isStatement,
   );
+  return !history.hasClockJumped && !hasCompetitor && !hasFaultOutsideJob;
+}
+
+/** Whether the other operation may have cancelled the pending one, or have taken what it needs. */
+function mayCompete(other: Operation, pending: Operation, spec: Spec): boolean {
+  const action = spec.actions.find(({ name }) => name === pending.name);
+  const isResource = action === undefined;
+  /** Two customers may want the same thing, such as the last seat. The orders of a resource are independent. */
+  if (other.order !== pending.order) return !isResource;
+  if (wasRefused(other) || other === pending) return false;
+  if (isResource) return other.verb === 'abort' || other.verb === 'undo';
+  const isRepeatOrPrerequisite = [action, ...actionsBefore(action, spec)].some(({ name }) => name === other.name);
+  return !isRepeatOrPrerequisite;
 }
 
 /** Why the job of a successful operation may have ended without its effect; undefined if it must have it. */
 export function excuseFor(operation: Operation, spec: Spec, history: History): 'declined' | 'given up' | undefined {
-  const calls = providerWritesAfter(operation, history);
+  const calls = providerWritesOfJob(operation, history);
   const isOnlyAccepted = spec.worker !== undefined && promisesOnlyJob(operation, spec, history);
+  /** `QUIRKS` are the faults that only some providers have. They count as the provider's decision too. */
   const isDeclined = ({ fault }: CallEvent) => fault === 'refused' || QUIRKS.some((quirk) => quirk === fault);
   if (isOnlyAccepted && calls.some(isDeclined)) return 'declined';
 
-  const lastError = calls.findLast(({ fault }) => fault !== null);
-  if (lastError?.fault == null || !isUnclear(lastError) || faultNamed(lastError.fault).kills) return undefined;
-  const tries = calls.filter(({ effect, verb }) => effect === lastError.effect && verb === lastError.verb);
-  if (tries.at(-1) !== lastError) return undefined;
-  const hasRetriedInVain = faultNamed(lastError.fault).lasts === true && tries.length > 1;
-  if (hasRetriedInVain && (isOnlyAccepted || history.hasLongOutage)) return 'given up';
+  const finalError = finalErrorIn(calls);
+  if (finalError === undefined) return undefined;
+  /** Any program may give up in the long outage. In the usual one, it may only if it has promised no more than to queue the job. */
+  if (finalError.wasRetriedInOutage && (isOnlyAccepted || history.hasLongOutage)) return 'given up';
+  /** After `pending`, the worker may also give up at once, provided that it records the failure. */
   const isOutcomeOpen = operation.wasPending === true && spec.worker !== undefined;
-  return isOutcomeOpen && isFailureRecorded(lastError, operation, spec, history) ? 'given up' : undefined;
+  return isOutcomeOpen && isFailureRecorded(finalError.call, operation, spec, history) ? 'given up' : undefined;
+}
+
+/** The last call with a fault, if it left the program alive and without a clear response, and the program never tried it again. */
+function finalErrorIn(calls: readonly CallEvent[]): { call: CallEvent; wasRetriedInOutage: boolean } | undefined {
+  const call = calls.findLast(({ fault }) => fault !== null);
+  if (call?.fault == null || !isUnclear(call)) return undefined;
+  const { kills, lasts: isOutage = false } = faultNamed(call.fault);
+  const tries = calls.filter(({ effect, verb }) => effect === call.effect && verb === call.verb);
+  if (kills || tries.at(-1) !== call) return undefined;
+  return { call, wasRetriedInOutage: isOutage && tries.length > 1 };
 }
 
 const requestsOf = ({ order, name, verb }: Operation, { events }: History): readonly CallEvent[] =>
@@ -59,33 +77,37 @@ const saysOnlyAccepted = (operation: Operation, history: History): boolean =>
 /** A script or a command can only say that it has queued the job. A server says so by `pending`, or by the status 202. */
 function promisesOnlyJob(operation: Operation, { actions }: Spec, history: History): boolean {
   const isCommand = actions.some(({ name, routes }) => name === operation.name && routes[0]?.run !== undefined);
-  return operation.order === null || isCommand || saysOnlyAccepted(operation, history);
+  const isScript = operation.order === null;
+  return isScript || isCommand || saysOnlyAccepted(operation, history);
 }
 
 /**
- * The writes to providers for its order of which the response could not tell: those that came after it. A response that only
- * accepts the job tells of no call of the worker, also if it is so slow that the worker is first.
+ * The calls of the operation's job: the writes to providers for its order that were made in the background, after its response.
+ * If the response only accepts the job, the worker's calls count from the request on, since a fast worker may overtake the
+ * response.
  */
-function providerWritesAfter(operation: Operation, history: History): readonly CallEvent[] {
+function providerWritesOfJob(operation: Operation, history: History): readonly CallEvent[] {
   const requests = requestsOf(operation, history);
-  const response = requests.find(({ status = Infinity }) => status < 400);
-  const respondedAt = response === undefined ? (operation.ended ?? Infinity) : endOf(response);
-  const [first] = requests;
-  const acceptedFrom = first !== undefined && saysOnlyAccepted(operation, history) ? timeOf(first) : respondedAt;
+  const answered = requests.find(({ status = Infinity }) => status < 400);
+  const respondedAt = answered === undefined ? (operation.ended ?? Infinity) : endOf(answered);
+  const [firstRequest] = requests;
+  const workerCountsFrom =
+    firstRequest !== undefined && saysOnlyAccepted(operation, history) ? timeOf(firstRequest) : respondedAt;
+  const isOfJob = (call: CallEvent) =>
+    call.worker === undefined
+      ? call.phase === 'background' && timeOf(call) > respondedAt
+      : timeOf(call) > workerCountsFrom;
   return callsIn(history.events).filter((call) => {
     const isWrite = call.from === PROGRAM && call.verb !== null && !isRead(call.verb);
     const isOfOrder = operation.order === null || call.subject === operation.order;
-    const isOutsideRequest = call.worker !== undefined || call.phase === 'background';
-    return (
-      isWrite &&
-      isOfOrder &&
-      isOutsideRequest &&
-      timeOf(call) > (call.worker === undefined ? respondedAt : acceptedFrom)
-    );
+    return isWrite && isOfOrder && isOfJob(call);
   });
 }
 
-/** A pending request may end as failed if the books say so: by a state under `gone`, or by a write to their table after the error. */
+/**
+ * Whether the books tell of the failure: they do not say "done", and they have a state under `gone`, or their table was written
+ * after the error.
+ */
 function isFailureRecorded(error: CallEvent, { order, claims }: Operation, spec: Spec, history: History): boolean {
   const records = snapshotAt('end', history)?.records.filter((record) => record.order === order) ?? [];
   const isBookedAsDone = records.some(

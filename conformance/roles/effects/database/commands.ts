@@ -1,5 +1,6 @@
 /** Commands of Redis as fault points: a name that is the same in every run, and what kind of statement each is. */
 import { createHash } from 'node:crypto';
+import type { StatementResponse } from '../history/events.ts';
 import type { Words } from './redis-wire.ts';
 import type { Kind } from './statements.ts';
 
@@ -51,8 +52,10 @@ export const claimIn = (words: Words): string | undefined =>
   words[0] === 'SETNX' || optionsOf(words).includes('NX') ? words[1] : undefined;
 
 /** From the first line of an answer. It shows no value. */
-export function answerOf(line: string): string {
-  if (/^([$*]-1|_)$/.test(line)) return 'nil';
-  if (/^[-!]/.test(line)) return `error ${/^-([A-Z]+)/.exec(line)?.[1] ?? ''}`.trimEnd();
-  return /^(\+OK|:[01])$/.test(line) ? line.slice(1) : line === '' ? 'nothing' : 'a value';
+export function answerOf(line: string): StatementResponse {
+  if (/^([$*]-1|_)$/.test(line)) return { kind: 'nothing', text: 'nil' };
+  if (/^[-!]/.test(line)) return { kind: 'error', text: `error ${/^-([A-Z]+)/.exec(line)?.[1] ?? ''}`.trimEnd() };
+  if (line === ':0') return { kind: 'nothing', text: '0' };
+  if (line === '+OK' || line === ':1') return { kind: 'ok', text: line.slice(1) };
+  return line === '' ? { kind: 'other', text: 'nothing' } : { kind: 'value', text: 'a value' };
 }

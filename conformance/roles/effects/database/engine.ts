@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import type { Process } from '../../../../io/launch/process.ts';
+import type { StatementResponse } from '../history/events.ts';
 
 export interface Account {
   readonly address: { readonly path: string } | { readonly host: string; readonly port: number };
@@ -21,10 +22,10 @@ export interface Statement {
   readonly text: string;
   readonly isInTransaction: boolean;
   /**
-   * Sends it, and resolves with the server's answer in a few words. The program gets that answer only if it `isHeard`.
+   * Sends it, and resolves with the server's response. The program gets that response only if it `isHeard`.
    * A wire that can do so awaits `beforeCommit` when the statement is carried out, and no other connection sees that yet.
    */
-  send(isHeard: boolean, beforeCommit?: () => Promise<void>): Promise<string>;
+  send(isHeard: boolean, beforeCommit?: () => Promise<void>): Promise<StatementResponse>;
   /** In its place, fails the transaction as a conflict with another one does. `isCommit`: that also ends it. */
   conflict?(isCommit: boolean): Promise<unknown>;
 }

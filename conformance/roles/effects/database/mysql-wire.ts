@@ -4,6 +4,7 @@
  * results, they are followed to the last, which says whether a transaction is open then.
  */
 import type { Socket } from 'node:net';
+import type { StatementResponse } from '../history/events.ts';
 import type { Passage } from './engine.ts';
 import { nextBytes, onMessages, Relay } from './relay.ts';
 
@@ -139,12 +140,15 @@ export function passMysql({ near, far, database, guard, deal }: Passage): void {
       return part === 'head' && (status & MORE_RESULTS) === 0;
     };
   };
-  const send = async (bytes: Buffer, isHeard: boolean, text = ''): Promise<string> => {
+  const send = async (bytes: Buffer, isHeard: boolean, text = ''): Promise<StatementResponse> => {
     isMuted = !isHeard;
     const first = await exchange(bytes, following(/;\s*\S|\bcall\b/i.test(text)));
-    if (first === undefined) return 'the connection closed';
-    if (first[4] === ERROR) return `error ${first.readUInt16LE(5)}`;
-    return first[4] === OK ? `OK${(first[5] ?? 0) < 251 ? ` ${first[5]}` : ''}` : 'rows';
+    if (first === undefined) return { kind: 'other', text: 'the connection closed' };
+    if (first[4] === ERROR) return { kind: 'error', text: `error ${first.readUInt16LE(5)}` };
+    if (first[4] !== OK) return { kind: 'value', text: 'rows' };
+    /** From 251 on, this byte is not the count but the beginning of a longer number, which is not read. */
+    const rowCount = first[5] ?? 0;
+    return rowCount < 251 ? { kind: 'ok', text: `OK ${rowCount}`, rowCount } : { kind: 'ok', text: 'OK' };
   };
   const conflict = async () => {
     await send(packet(0, [QUERY], 'rollback'), false);

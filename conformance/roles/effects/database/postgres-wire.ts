@@ -5,6 +5,7 @@
 
 import type { Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
+import type { StatementResponse } from '../history/events.ts';
 import type { Passage } from './engine.ts';
 import { nextBytes, onMessages, Relay } from './relay.ts';
 
@@ -89,16 +90,25 @@ async function cancelInOrder(far: Passage['far'], request: Buffer): Promise<void
 interface Awaited {
   readonly heard: RegExp;
   readonly last: string;
-  said: string;
-  done(said: string): void;
+  response: StatementResponse;
+  done(response: StatementResponse): void;
+}
+
+const TAG_WITH_ROW_COUNT = /^(SELECT|UPDATE|DELETE|MERGE|INSERT 0) (\d+)$/;
+
+/** PostgreSQL completes each command with a tag, such as `UPDATE 2` or `COMMIT`. */
+function responseOfTag(tag: string): StatementResponse {
+  const [, command, count] = TAG_WITH_ROW_COUNT.exec(tag) ?? [];
+  if (count === undefined) return { kind: 'other', text: tag };
+  return { kind: command === 'SELECT' ? 'value' : 'other', text: tag, rowCount: Number(count) };
 }
 
 /** Outside a block that BEGIN has opened, the statements of a pipeline are an `implicit` transaction, which a Sync commits. */
 type Block = 'none' | 'implicit' | 'explicit';
 
-function blockAfter(block: Block, text: string, said: string): Block {
-  if (/^(BEGIN|START)/.test(said)) return 'explicit';
-  if (/^(COMMIT|ROLLBACK|PREPARE TRANSACTION)/.test(said) && !/\b(to|and chain)\b/i.test(text)) return 'none';
+function blockAfter(block: Block, text: string, tag: string): Block {
+  if (/^(BEGIN|START)/.test(tag)) return 'explicit';
+  if (/^(COMMIT|ROLLBACK|PREPARE TRANSACTION)/.test(tag) && !/\b(to|and chain)\b/i.test(text)) return 'none';
   return block === 'none' ? 'implicit' : block;
 }
 
@@ -122,15 +132,20 @@ export function passPostgres({ near, far, database, guard, deal }: Passage): voi
     relay.toServer(message);
   };
   const exchange = (messages: readonly Buffer[], heard = HEARD.all) =>
-    new Promise<string>((done) => {
+    new Promise<StatementResponse>((done) => {
       holding.delete(key);
-      if (far.destroyed) return done('the connection had closed');
-      awaited = { heard, last: messages.at(-1) === FLUSH ? EXECUTED : READY, said: 'done', done };
+      if (far.destroyed) return done({ kind: 'other', text: 'the connection had closed' });
+      awaited = {
+        heard,
+        last: messages.at(-1) === FLUSH ? EXECUTED : READY,
+        response: { kind: 'other', text: 'done' },
+        done,
+      };
       relay.toServer(Buffer.concat(messages));
     });
   far.on('close', () => {
     holding.delete(key);
-    awaited?.done('the connection closed');
+    awaited?.done({ kind: 'other', text: 'the connection closed' });
   });
 
   onMessages(far, typedSize, (message) => {
@@ -144,10 +159,10 @@ export function passPostgres({ near, far, database, guard, deal }: Passage): voi
     if (type === 'E') isSkipping = true;
     if (type === 'Z') [block, isSkipping] = [message[5] === 0x49 ? 'none' : 'explicit', false];
     if (awaited === undefined) return;
-    if (type === 'C') awaited.said = textsIn(message)[0] ?? '';
-    if (type === 'E') awaited.said = `error ${fieldIn(message, 'C')}`;
+    if (type === 'C') awaited.response = responseOfTag(textsIn(message)[0] ?? '');
+    if (type === 'E') awaited.response = { kind: 'error', text: `error ${fieldIn(message, 'C')}` };
     if (!awaited.last.includes(type)) return;
-    awaited.done(awaited.said);
+    awaited.done(awaited.response);
     [awaited, isCopying] = [undefined, false];
   });
 
@@ -162,10 +177,10 @@ export function passPostgres({ near, far, database, guard, deal }: Passage): voi
   const sendHeld = async (messages: readonly Buffer[], beforeCommit: () => Promise<void>) => {
     const isQuery = messages.at(-1) !== SYNC;
     if (isQuery) await exchange([query('BEGIN')], HEARD.notifications);
-    const said = await exchange(isQuery ? messages : [...messages.slice(0, -1), FLUSH], HEARD.beforeCommit);
+    const response = await exchange(isQuery ? messages : [...messages.slice(0, -1), FLUSH], HEARD.beforeCommit);
     await beforeCommit();
     await (isQuery ? exchange([query('COMMIT')], HEARD.outcome) : exchange([SYNC]));
-    return said;
+    return response;
   };
   /** `messages` end with a Query, a Sync or a Flush. */
   const carryOut = async (messages: readonly Buffer[], text: string | undefined): Promise<unknown> => {
@@ -184,9 +199,9 @@ export function passPostgres({ near, far, database, guard, deal }: Passage): voi
       isInTransaction: isFlushed || block !== 'none',
       async send(isHeard, beforeCommit) {
         if (beforeCommit !== undefined) return sendHeld(messages, beforeCommit);
-        const said = await exchange(messages, isHeard ? HEARD.all : HEARD.lost);
-        if (isFlushed) block = blockAfter(block, statement, said);
-        return said;
+        const response = await exchange(messages, isHeard ? HEARD.all : HEARD.lost);
+        if (isFlushed) block = blockAfter(block, statement, response.text);
+        return response;
       },
       async conflict(isCommit) {
         if (isCommit) await exchange([execution('ROLLBACK'), FLUSH], HEARD.notifications);

@@ -4,7 +4,7 @@ import { connect, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { Process } from '../../../../io/launch/process.ts';
-import type { CallEvent } from '../history/events.ts';
+import type { CallEvent, StatementResponse } from '../history/events.ts';
 import { placeOfStatement } from '../history/points.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import { answerOf, claimIn, keysAwaitedBy, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';
@@ -111,16 +111,23 @@ export class Redis extends Store {
   }
 
   /** A blocking command is no fault point, since it may have been sent long before. A report must still show that it took a job. */
-  private recordIfJobTaken([words = []]: readonly Words[], reply: string, near: Socket): void {
+  private recordIfJobTaken([words = []]: readonly Words[], response: StatementResponse, near: Socket): void {
     const { host, member } = this;
     const isWatched = host !== undefined && (host.isTrying || host.phase !== undefined || host.isRecordingStatements);
     const keys = keysAwaitedBy(words);
-    if (!isWatched || keys.length === 0 || reply !== 'a value' || host.workers.ownerOf(near) === undefined) return;
+    if (!isWatched || keys.length === 0 || response.kind !== 'value' || host.workers.ownerOf(near) === undefined)
+      return;
     const tables = keys.map((key) => shapeOfKey(host.scrubbed(key)));
     /** Some libraries shuffle their queues, and add keys for priorities that cannot be printed. */
     const label = `${words[0]} ${tables.filter((key) => key !== '?').toSorted()[0] ?? '?'}`;
     const event = statementEvent({ host, member, near }, { label, kind: 'write', tables }, false);
-    host.record({ ...event, reply, isRoutine: true, exposure: { point: undefined, isExcluded: false } });
+    host.record({
+      ...event,
+      response,
+      reply: response.text,
+      isRoutine: true,
+      exposure: { point: undefined, isExcluded: false },
+    });
   }
 
   /** A key is a lock if the program removes it again in the run without faults. */
@@ -132,7 +139,7 @@ export class Redis extends Store {
 
   /** A lock that nobody will release turns one try away. Then time passes for it, so that the next try shows what follows. */
   private async watchLock(key: string, event: CallEvent, ask: Request['ask']): Promise<void> {
-    if (event.fault !== null || /^(OK|1)$/.test(event.reply))
+    if (event.fault !== null || event.response?.kind === 'ok')
       return void this.holders.set(key, event.fault === null ? event.incarnation : undefined);
     const ttl = Number((await ask(['PTTL', key])).slice(1));
     const isOrphan = this.holders.has(key) && this.holders.get(key) !== event.incarnation;

@@ -4,7 +4,7 @@ import { preciseTime } from '../../../../io/clock.ts';
 import { WAITS } from '../clock/time.ts';
 import type { STORES } from '../file/flow-schema.ts';
 import { allowed, routeOf } from '../file/spec.ts';
-import { type CallEvent, PROGRAM } from '../history/events.ts';
+import { type CallEvent, PROGRAM, type StatementResponse } from '../history/events.ts';
 import { removesItem } from '../history/jobs.ts';
 import { parsePoint } from '../history/points.ts';
 import { hasChangedRows } from '../history/statements.ts';
@@ -69,7 +69,7 @@ export async function passStatement(
   const named = await (host.time?.keeper.holding(() => nameIt(host)) ?? nameIt(host));
   const event = { ...statementEvent(passing, named, statement.isInTransaction), ...asSent };
   if (isRecorded) await recordAndSend(passing, named, event);
-  else event.reply = await statement.send(true);
+  else noteResponse(event, await statement.send(true));
   /** A worker may find its first job in the rows of the setup, and that work is no routine. */
   if (mayBeRoutine && !hasChangedRows(event)) {
     host.polls.learnRoutine(named.transaction ?? named.call);
@@ -110,8 +110,7 @@ async function recordAndSend(passing: Passing, named: Named, event: CallEvent): 
     if (wait === 'a slow reply') near.cork();
     const response = await statement.send(fault === null && wait !== 'downtime', beforeCommit);
     event.doneAt = preciseTime();
-    event.reply =
-      fault === null ? response : `${member === 'redis' ? 'Redis' : 'the database'} had answered ${response}`;
+    noteResponse(event, response);
     if (wait === 'a slow reply') await host.time?.hold(`the reply to ${label}`, isGone).finally(() => near.uncork());
   }
   event.endedAt = preciseTime();
@@ -119,6 +118,13 @@ async function recordAndSend(passing: Passing, named: Named, event: CallEvent): 
   const isKill = fault === 'kill-after' || fault === 'kill-before';
   if (isKill && host.incarnation === incarnation) await host.killCaller(worker);
   if (fault !== null) hangUp();
+}
+
+function noteResponse(event: CallEvent, response: StatementResponse): void {
+  const isLost = event.fault !== null;
+  const server = event.to === 'redis' ? 'Redis' : 'the database';
+  event.response = isLost ? { ...response, kind: 'lost' } : response;
+  event.reply = isLost ? `${server} had answered ${response.text}` : response.text;
 }
 
 /** Tells the run of a statement that an idle program might repeat. Returns whether it is the commit of a known poll. */

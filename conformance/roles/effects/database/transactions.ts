@@ -3,10 +3,9 @@
  * shows whether it belongs to a request or to a poller.
  */
 import { createHash } from 'node:crypto';
+import { reportsChangedRows } from '../history/statements.ts';
 import type { Statement } from './engine.ts';
 
-/** The server's answer says that rows were inserted, updated or deleted. */
-const CHANGED_ROWS = /^(INSERT 0|UPDATE|DELETE|MERGE|OK) [1-9]/;
 /** Without autocommit, MySQL is always in a transaction, so only the text shows where one ends. */
 const ENDS_TRANSACTION = /^\s*(commit|end|rollback(?!.*\bto\b))\b/i;
 
@@ -29,7 +28,7 @@ export class Transaction {
       ...statement,
       async send(isHeard, beforeCommit) {
         const answer = await statement.send(isHeard, beforeCommit);
-        sent.hasChangedRows = CHANGED_ROWS.test(answer);
+        sent.hasChangedRows = reportsChangedRows(answer);
         return answer;
       },
     };

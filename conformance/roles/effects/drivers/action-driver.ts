@@ -1,6 +1,10 @@
 /**
- * Drives one action of an application. A customer takes the steps and the actions that must come first, and then the tested
- * action, at whose request and calls the faults are injected. Then the program gets time to finish, and its books are read.
+ * Drives one action of an application, the *tested action*. A run has four parts:
+ * 1. A customer takes the steps of `given` and the actions that must come first, without faults.
+ * 2. The customer sends the tested action. Its request and the program's calls get the faults of the schedule. One such fault is a
+ *    concurrent request, which `meeting.ts` sends; it is called a *rival* if it is sent while a call is held.
+ * 3. The program gets time for its background work, which may get faults too. Then the file's `clock` passes, if it has one.
+ * 4. Late calls arrive, `recover` runs, and the books are read.
  */
 import { preciseTime } from '../../../../io/clock.ts';
 import { check, type Violation } from '../check/check.ts';
@@ -8,6 +12,7 @@ import { SOON_MS } from '../clock/time.ts';
 import type { Action, Effect } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, type WorkerName } from '../history/events.ts';
 import type { Snapshot } from '../history/history.ts';
+import type { Sighting } from '../history/records.ts';
 import { timeOf } from '../history/time.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import type { Call } from '../provider/request.ts';
@@ -32,7 +37,7 @@ export class ActionDriver implements Driver {
   private readonly clients: ClientPool;
   private readonly tested: Attempt;
   private readonly meeting: Meeting;
-  /** Those after the one at the start. */
+  /** The readings of the books, except for the one at the start, which `records` keeps. */
   private readonly snapshots: Snapshot[] = [];
   private clientFault: ServiceFault | null = null;
   private spared: Recording['spared'];
@@ -50,7 +55,7 @@ export class ActionDriver implements Driver {
     return this.clients.subjectOf(call, worker !== undefined);
   }
 
-  sight(record: Effect): Promise<ReadonlyMap<string, string>> {
+  sight(record: Effect): Promise<Sighting['values']> {
     return this.records.sight(record, this.clients.customers);
   }
 
@@ -61,8 +66,11 @@ export class ActionDriver implements Driver {
   async run(): Promise<Recording> {
     const { context, clients, tested, meeting } = this;
     await this.session.process.ensureRunning();
-    const isEarly = context.earlyActions.includes(tested.effect.name);
-    const scope = await (isEarly ? context.races.withWorkerPaused(() => this.prepareAndSend()) : this.prepareAndSend());
+    /** Such an action is refused once the job that it cancels is done, so the worker must not begin that job. */
+    const cancelsPendingJob = context.earlyActions.includes(tested.effect.name);
+    const scope = await (cancelsPendingJob
+      ? context.races.withWorkerPaused(() => this.prepareAndSend())
+      : this.prepareAndSend());
     await context.faults.within(scope, async () => {
       await clients.letBuyersReturn();
       await this.watchBackgroundWork();
@@ -109,10 +117,15 @@ export class ActionDriver implements Driver {
     };
     const faults = faultsAt(step).filter((fault) => fault !== 'repeat' || mayRepeat(tested.effect, spec));
     this.clientFault = context.faultAt('request', faults) ?? null;
+    /**
+     * The first try leaves in one of four ways: with a fault of the client, with a concurrent request, just before one, or
+     * alone.
+     */
     if (this.clientFault !== null) await injectClientFault(this.clientFault, step);
     else if (!(await meeting.sendTogetherIfDue()) && !(await meeting.sendWhilePendingIfDue()))
       await session.sendOnce(tested, 'do');
     await meeting.rivalEnded;
+    /** The client now retries until the outcome is clear, and the webhooks are delivered. */
     await clients.carryOut(tested);
     /** A rival may also have met the handler of a webhook. */
     await meeting.rivalEnded;
@@ -125,7 +138,10 @@ export class ActionDriver implements Driver {
     session.deliveries.repeatEarlier();
   }
 
-  /** What a worker, or the server itself, does after the last response gets faults and rivals too, unless it is only upkeep. */
+  /**
+   * Waits for what a worker, or the server itself, does after the last response. Those calls become fault points too. But if a
+   * server without a worker makes no effect then, they are only its housekeeping, and are marked as `spared`.
+   */
   private async watchBackgroundWork(): Promise<void> {
     const { context } = this;
     const { points } = context.faults.injector;
@@ -133,7 +149,7 @@ export class ActionDriver implements Driver {
     if (needsIdleReading(context)) {
       await this.awaitBackgroundWork(0);
       const read = (moment: Snapshot['moment']) => this.snapshot(moment);
-      /** A fault of the clock may have come up in the background. */
+      /** This is asked again, since the fault `time-passes` may have been injected during the wait. */
       if (needsIdleReading(context))
         this.snapshots.push(...(await takeIdleReading(this.session, read, () => this.recorded())));
     }
@@ -142,30 +158,33 @@ export class ActionDriver implements Driver {
       this.spared = [firstPoint, context.time === undefined ? Infinity : points.length];
   }
 
-  /** A provider has changed since then, or a book was written only since then. */
+  /** Whether a call has changed something at a provider after that time, or all writes to some book came after it. */
   private hasMadeEffectSince(time: number): boolean {
     const { spec, events, polls, faults } = this.context;
     const isLater = (call: CallEvent) => timeOf(call) > time;
-    const writersOfBooks = countedEffectsOf(spec)
-      .filter(({ at }) => at === undefined)
-      .map((book) => writersOf(book, events, polls.isPoll).filter((call) => timeOf(call) > faults.firstTriedAt));
-    return (
-      callsIn(events).some((call) => isLater(call) && call.changes.length > 0) ||
-      writersOfBooks.some((writers) => writers.length > 0 && writers.every(isLater))
-    );
+    const isAfterPreparation = (call: CallEvent) => timeOf(call) > faults.firstTriedAt;
+    const books = countedEffectsOf(spec).filter(({ at }) => at === undefined);
+    const writesByBook = books.map((book) => writersOf(book, events, polls.isPoll).filter(isAfterPreparation));
+    const hasChangedProvider = callsIn(events).some((call) => isLater(call) && call.changes.length > 0);
+    return hasChangedProvider || writesByBook.some((writes) => writes.length > 0 && writes.every(isLater));
   }
 
-  /** A rival may be sent during this wait, and is then finished too. */
+  /**
+   * Waits for webhooks, the worker and the server. A rival may be sent during this wait; it is then finished, and the wait
+   * repeated.
+   */
   private async awaitBackgroundWork(leastMs: number): Promise<void> {
     const { context, session, clients, meeting } = this;
-    const needNotWait = context.isHurried;
     do {
       if (meeting.unfinished !== undefined) await clients.carryOut(meeting.unfinished);
       clients.acting = clients.customers;
       await session.deliveries.drain();
       await session.awaitWorker();
-      const isIdle = needNotWait || (context.spec.worker !== undefined && context.time === undefined);
-      await (isIdle ? session.process.ensureRunning() : session.process.awaitIdle(leastMs));
+      /** Without a clock, the wait for a worker has already lasted until the program was idle. */
+      const isKnownToBeIdle = context.spec.worker !== undefined && context.time === undefined;
+      await (context.isHurried || isKnownToBeIdle
+        ? session.process.ensureRunning()
+        : session.process.awaitIdle(leastMs));
       await meeting.rivalEnded;
     } while (meeting.unfinished !== undefined);
   }
@@ -176,6 +195,7 @@ export class ActionDriver implements Driver {
     const { time, faults } = context;
     const hasHolds = this.clients.attempts.some(({ effect }) => [...effect.claims.values()].includes('held'));
     if (hasHolds) this.snapshots.push(await faults.within(null, () => this.snapshot('before-clock')));
+    /** The fault `time-passes` may kill the server after its response, and keep it down. No call is open that must be hung up. */
     if (context.target !== undefined && time?.at('answer', ['downtime'], this.tested.effect)) {
       await time.crash(() => {});
       await session.process.ensureRunning();
@@ -185,7 +205,10 @@ export class ActionDriver implements Driver {
     await faults.within(null, () => this.awaitBackgroundWork(SOON_MS));
   }
 
-  /** A server that works in the background may be slow, or take up its work only after a pause. It gets `limits.repairMs` for whatever can still be mended. */
+  /**
+   * A server that works in the background may be slow, or take up its work only after a pause. So it gets `limits.repairMs` to
+   * repair what the checker finds. A second effect (SAGA-DOUBLE) is not waited for.
+   */
   private async awaitRepair(): Promise<void> {
     const { context } = this;
     const { repairMs } = context.spec.limits;

@@ -1,4 +1,7 @@
-/** What the client does to one request of an order, for each fault of the vocabulary. */
+/**
+ * The faults that the client injects at one of its own requests, such as a repeat or a hang-up. `CLIENT_ACTS` has a row for each,
+ * which says where the fault applies and what the client does. docs/effects.md describes them under "A service".
+ */
 
 import { jsonText, parseExactly } from '../../../../io/exact-json.ts';
 import { leavesOf } from '../../../../io/values.ts';
@@ -8,6 +11,7 @@ import type { Outcome } from '../history/events.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
 import type { Session } from './session.ts';
 
+/** The client's faults for a server. The one that is left out is for scripts. */
 export type ServiceFault = Exclude<ClientFaultName, 'kill-at-exit'>;
 
 /** One request of an order, at which the client may inject a fault. */
@@ -19,7 +23,7 @@ export interface Step {
   readonly first: WritingVerb;
   /** Begins another order, which is finished and judged like this one. */
   another?(): ClientOrder;
-  /** Of an action: sends the one that undoes it, if that needs nothing of its answer. */
+  /** Sends the action that undoes this one. It is set only if that can be sent before this one has its response. */
   readonly undo?: (() => Promise<void>) | undefined;
   /** Whether what was acknowledged so far is still there. */
   isIntact(): Promise<boolean>;
@@ -29,6 +33,8 @@ export interface Step {
 const OVERTAKE_MS = 300;
 /** Long enough for a request to be read, and too short for most to be answered. */
 const MOMENT_MS = 1;
+/** How much longer a provider holds its response after the client has hung up or killed the server. */
+const AFTER_INTERRUPTION_MS = 20;
 
 const opposite = (verb: WritingVerb): WritingVerb => (verb === 'commit' ? 'abort' : 'commit');
 
@@ -44,6 +50,7 @@ function otherPayload({ session, order, verb }: Step): unknown {
   });
 }
 
+/** The faults that apply to this request, without those that the user has excluded. */
 export function faultsAt(step: Step): readonly ServiceFault[] {
   const names = (Object.keys(CLIENT_ACTS) as ServiceFault[]).filter((name) => CLIENT_ACTS[name].applies(step));
   return allowed(names, step.session.context.spec, step.order.effect);
@@ -66,73 +73,86 @@ export async function together(
   const { context } = session;
   const sends = [];
   for (const [order, verb] of requests) sends.push(await session.prepare(order, verb));
-  const further: Promise<unknown>[] = [];
-  let release: (() => void) | undefined;
+  const sentMeanwhile: Promise<unknown>[] = [];
+  let releaseFirstCall: (() => void) | undefined;
+  /** Each call to a provider waits for this function. The first is held in it, and the second releases the first. */
   const gate = async () => {
-    if (release !== undefined) return release();
-    const overtaken = new Promise<void>((resolve) => {
-      release = resolve;
+    if (releaseFirstCall !== undefined) return releaseFirstCall();
+    const secondCall = new Promise<void>((resolve) => {
+      releaseFirstCall = resolve;
     });
     const sent = meanwhile?.().catch(() => {});
-    if (sent !== undefined) further.push(sent);
-    await Promise.race([overtaken, context.pause(OVERTAKE_MS), ...further]);
+    if (sent !== undefined) sentMeanwhile.push(sent);
+    await Promise.race([secondCall, context.pause(OVERTAKE_MS), ...sentMeanwhile]);
   };
-  await context.provider.gated(gate, context.until(Promise.all(sends.map((send) => send().answer))));
-  await context.until(Promise.all(further));
+  const responses = Promise.all(sends.map((send) => send().answer));
+  await context.provider.gated(gate, context.until(responses));
+  await context.until(Promise.all(sentMeanwhile));
 }
 
-/** Does something while the request is open: when it reaches a provider, or a moment after it was sent. */
-async function during({ session, order, verb }: Step, act: (hangUp: () => void) => unknown): Promise<void> {
+/** Sends the request, and interrupts it when the server calls a provider. Without providers, it does so a moment after sending. */
+async function sendAndInterrupt(
+  { session, order, verb }: Step,
+  interrupt: (hangUp: () => void) => unknown,
+): Promise<void> {
   const { context } = session;
-  const { answer, hangUp } = (await session.prepare(order, verb))();
+  const send = await session.prepare(order, verb);
+  const { answer, hangUp } = send();
   const hasProvider = context.spec.services.length > 0;
-  let arrive = () => {};
-  const reached = new Promise<void>((resolve) => {
-    arrive = resolve;
+  let noteProviderCalled = () => {};
+  const providerCalled = new Promise<void>((resolve) => {
+    noteProviderCalled = resolve;
   });
-  let finish = () => {};
-  const acted = new Promise<void>((resolve) => {
-    finish = resolve;
+  let noteInterrupted = () => {};
+  const interrupted = new Promise<void>((resolve) => {
+    noteInterrupted = resolve;
   });
-  // The provider waits for the act, or on a busy machine it would answer a program that is still being killed.
+  // The provider waits for the interruption, or on a busy machine it would answer a program that is still being killed.
   const gate = async () => {
-    arrive();
-    await acted;
-    await context.pause(20);
+    noteProviderCalled();
+    await interrupted;
+    await context.pause(AFTER_INTERRUPTION_MS);
   };
   try {
-    await context.provider.gated(
-      gate,
-      context.until(Promise.race([answer, hasProvider ? reached : context.pause(MOMENT_MS)])),
-    );
-    await act(hangUp);
+    const rightMoment = hasProvider ? providerCalled : context.pause(MOMENT_MS);
+    await context.provider.gated(gate, context.until(Promise.race([answer, rightMoment])));
+    await interrupt(hangUp);
   } finally {
-    finish();
+    noteInterrupted();
   }
   await context.until(answer);
 }
 
 interface ClientAct {
   applies(step: Step): boolean;
-  /** It ends before the client clarifies the request's outcome, if that is still unclear. */
+  /** Sends the request with the fault. If its outcome is still unclear afterwards, the driver retries it as usual. */
   act(step: Step): Promise<unknown>;
 }
 
 const always = (): boolean => true;
 const canKill = ({ session }: Step): boolean => session.canKill;
 const hasKey = ({ session }: Step): boolean => session.context.spec.key !== undefined;
-const isLaterKeyed = (step: Step): boolean => hasKey(step) && !isFirst(step.verb);
+const isLaterStepWithKey = (step: Step): boolean => hasKey(step) && !isFirst(step.verb);
+/** The step is a commit or an abort, and the resource has the other of the two as well. */
 const isDecision = ({ verb, order }: Step): boolean =>
   (verb === 'commit' || verb === 'abort') && routeOf(order.effect, opposite(verb)) !== undefined;
 
-/** A list that counts a fixed text, and is not told the order, would count the effects of two orders for each. */
+/**
+ * Whether the `list` can count two orders separately. It cannot if it only counts a fixed text, and is not told which order is
+ * meant.
+ */
 function tellsOrdersApart({ session: { context }, order }: Step): boolean {
   const list = routeOf(order.effect, 'list');
   const isInVariable = Object.values(context.spec.env ?? {}).some((text) => /^\{(order|id)\}$/.test(text));
-  return list?.count === undefined || isInVariable || /\{order\}|\{id\}|:id\b/.test(JSON.stringify(list));
+  if (list?.count === undefined) return true;
+  const isInQuery = /\{order\}|\{id\}|:id\b/.test(JSON.stringify(list));
+  return isInVariable || isInQuery;
 }
 
-/** An act that follows the success of the request, or its acceptance for the worker. */
+/**
+ * Makes an act that first sends the request as usual. `act` follows only if that has succeeded, or has queued a job for the
+ * worker.
+ */
 const afterSuccess =
   (act: ClientAct['act']): ClientAct['act'] =>
   async (step) => {
@@ -177,27 +197,29 @@ const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
     act: afterSuccess((step) => step.session.sendOnce(step.order, step.verb, { payload: otherPayload(step) })),
   },
   'new-key': {
-    applies: isLaterKeyed,
+    applies: isLaterStepWithKey,
     act: afterSuccess(({ session, order, verb }) =>
       session.sendOnce(order, verb, { key: `${order.name}-${verb}-again` }),
     ),
   },
   'repeat-late': {
-    applies: isLaterKeyed,
+    applies: isLaterStepWithKey,
     act: afterSuccess(({ session, order, first }) => session.sendOnce(order, first)),
   },
   overtaken: {
     applies({ session: { context }, order, verb, undo }) {
       const abort = verb === 'prepare' ? routeOf(order.effect, 'abort') : undefined;
-      return undo !== undefined || (context.spec.version > 1 && abort !== undefined && !needsId(abort) && !abort.event);
+      const canAbortFirst = context.spec.version > 1 && abort !== undefined && !needsId(abort) && !abort.event;
+      return undo !== undefined || canAbortFirst;
     },
     async act({ session, order, verb, undo }) {
+      /** An early abort that does not succeed is forgotten, so that the flow can still send its own. */
       if (undo !== undefined) await undo();
       else if ((await session.sendOnce(order, 'abort')) !== 'ok') delete order.outcomes.abort;
       await session.sendOnce(order, verb);
     },
   },
-  'hang-up': { applies: always, act: (step) => during(step, (hangUp) => hangUp()) },
+  'hang-up': { applies: always, act: (step) => sendAndInterrupt(step, (hangUp) => hangUp()) },
   restart: {
     applies: canKill,
     act: afterSuccess(async ({ session, order, verb, isIntact }) => {
@@ -212,7 +234,7 @@ const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
     applies: canKill,
     async act(step) {
       const { context } = step.session;
-      await during(step, () => context.killCaller(undefined));
+      await sendAndInterrupt(step, () => context.killCaller(undefined));
       await context.until(context.provider.idle());
     },
   },

@@ -1,4 +1,7 @@
-/** What the client knows of one order: a resource, or one action of a customer. */
+/**
+ * What the client knows of one order while it sends requests for it. For a resource, one `ClientOrder` spans all verbs, such as
+ * prepare and commit. In a file with actions, each action, step and query of a customer gets one, under the customer's name.
+ */
 import type { Effect, Route, WritingVerb } from '../file/spec.ts';
 import type { Outcome } from '../history/events.ts';
 import type { Customer } from './customer.ts';
@@ -11,8 +14,9 @@ export interface ClientOrder {
   readonly ids: string[];
   /** For each verb that was sent, the clearest outcome of its tries. */
   readonly outcomes: Partial<Record<WritingVerb, Outcome>>;
-  /** Its last response has left the outcome for later. */
+  /** Its last response was `pending`. */
   isPending?: boolean;
+  /** Some response was `pending`, even if a later one was not. */
   wasPending?: boolean;
   /** The client has gone on to its next request, and does not ask for a pending outcome. */
   isLeft?: boolean;
@@ -20,7 +24,7 @@ export interface ClientOrder {
   isSentAhead?: boolean;
   /** Only in a file with actions. */
   readonly customer?: Customer;
-  /** It ends the idempotency key, in place of the verb. */
+  /** The last part of the idempotency key, as `pay` in `order-1a-pay`. By default it is the verb. */
   readonly keyName?: string;
 }
 
@@ -38,5 +42,6 @@ export const orderOf = (customer: Customer, effect: Effect): ClientOrder => ({
   outcomes: {},
 });
 
+/** Whether the request contains the id that the first response has given. In a GraphQL query, `{id}` only selects a field. */
 export const needsId = (route: Route): boolean =>
   route.graphql === undefined && /\{id\}|:id\b/.test(JSON.stringify(route));

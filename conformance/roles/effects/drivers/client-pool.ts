@@ -1,4 +1,10 @@
-/** The customers of one run: the steps and actions that they take, and whose order a call of the program is for. */
+/**
+ * The simulated customers of one run with actions. The first customer sends the tested action, and a second one exists only to
+ * send a concurrent request. Before an action, a customer takes the *steps* of `given`, such as a login, and the actions that
+ * it comes `after`.
+ *
+ * The pool keeps each action that a customer sends as an `Attempt`. It also tells whose order a call to a provider is for.
+ */
 import { preciseTime } from '../../../../io/clock.ts';
 import { actionsBefore, undoesAction } from '../file/flows.ts';
 import { type Action, allowed, isFirst } from '../file/spec.ts';
@@ -17,14 +23,24 @@ import type { Session } from './session.ts';
 export interface Attempt extends ClientOrder {
   readonly effect: Action;
   readonly customer: Customer;
+  /** The customer has taken this action before, under another key. */
   readonly isRepeat: boolean;
+  /** Its webhooks were withheld, so that they can meet the tested action. */
   hasLateWebhooks?: boolean;
+  /** It has opened a payment page, on which the customer has not paid. */
   isUnpaid?: boolean;
+  /** When it was first sent, and when the client was through with it. The checker orders a customer's actions by these times. */
   began?: number;
   ended?: number;
 }
 
-/** How an earlier action is taken: as usual, with its webhooks withheld, without paying on its page, or without a wait for its job. */
+/**
+ * How an action before the tested one is taken:
+ * - `in time`: to its end, with its webhooks and its job.
+ * - `late`: its webhooks are withheld.
+ * - `unpaid`: the customer does not pay on its payment page.
+ * - `pending`: the client does not wait for its job.
+ */
 type Timing = 'in time' | 'late' | 'unpaid' | 'pending';
 
 export class ClientPool {
@@ -33,13 +49,14 @@ export class ClientPool {
   readonly attempts: Attempt[] = [];
   /** Those whose requests may be making calls at the moment. */
   acting: readonly Customer[] = [];
-  /** A call to a provider named no customer while two were acting. */
+  /** A call began an effect and named no customer while two were acting, so the effect may be counted for the wrong one. */
   private isAmbiguous = false;
   private readonly context: RunContext;
   private readonly session: Session;
   private readonly records: RecordReader;
-  /** Takes the steps of `given` that come only `once`. */
+  /** It is no real customer, and only takes the steps of `given` that have `once`. */
   private readonly staff: Customer;
+  /** What `subjectOf` has said for each call, so that it says the same when it is asked again. */
   private readonly subjects = new WeakMap<Request, string>();
 
   constructor(session: Session, records: RecordReader) {
@@ -77,12 +94,16 @@ export class ClientPool {
       }));
   }
 
-  /** The customer whom the call names, or else the one who is acting. A worker may be at the job of anybody who has sent a request. */
+  /**
+   * The order that a call to a provider is for. It is that of the customer whom the call names, or else of the one who is acting.
+   * A call of the worker may also be for any customer who has sent a request earlier.
+   */
   subjectOf({ request, route }: Call, isOfWorker: boolean): string {
     const known = this.subjects.get(request);
     if (known !== undefined) return known;
     const named = this.customersNamedIn(request);
-    const senders = this.attempts.flatMap(({ began, customer }) => (isOfWorker && began !== undefined ? customer : []));
+    const sent = this.attempts.filter(({ began }) => began !== undefined);
+    const senders = isOfWorker ? sent.map(({ customer }) => customer) : [];
     const candidates = named.length === 1 ? named : [...this.acting, ...senders];
     if (isFirst(route.verb) && new Set(candidates).size > 1) this.isAmbiguous = true;
     const { name } = candidates[0] ?? this.first;
@@ -90,7 +111,7 @@ export class ClientPool {
     return name;
   }
 
-  /** Takes the steps of `given`. Returns the other customer, if one is wanted and is not turned away. */
+  /** Creates the customers, takes their steps of `given`, and reads the books. Returns the second customer, if there is one. */
   async admit(isOtherWanted: boolean): Promise<Customer | undefined> {
     await this.takeSteps(this.staff);
     this.customers.push(this.first);
@@ -114,29 +135,42 @@ export class ClientPool {
     return attempt;
   }
 
-  /** Takes the actions and steps that must come before this action. False if one is refused. The webhooks of `late` are withheld. */
-  async reach(customer: Customer, action: Action, late?: Action): Promise<boolean> {
-    const { spec, lookups, provider } = this.context;
-    const path = actionsBefore(action, spec);
-    for (const earlier of path) {
+  /**
+   * Takes the actions and steps that must come before this action. Returns false if one of those actions does not succeed.
+   * `late` may name one of them, whose webhooks are then withheld.
+   */
+  async takePrerequisites(customer: Customer, action: Action, late?: Action): Promise<boolean> {
+    for (const earlier of actionsBefore(action, this.context.spec)) {
       if (this.attemptsOf(customer, earlier).length > 0) continue;
       await this.takeSteps(customer, earlier);
-      const needsItUnpaid = (each: Action) => each.unpaid === true && actionsBefore(each, spec).includes(earlier);
-      const payment = [...path, action].some(needsItUnpaid) ? 'unpaid' : 'in time';
-      const isCancelledEarly = this.context.earlyActions.includes(action.name) && undoesAction(action, earlier);
-      const timing = earlier === late ? 'late' : payment;
-      if (!(await this.takeAhead(customer, earlier, isCancelledEarly ? 'pending' : timing))) return false;
+      if (!(await this.takeAhead(customer, earlier, this.timingOf(earlier, action, late)))) return false;
     }
-    if (action.unpaid === true) {
-      const place = [...(action.place ?? []), 'unpaid'];
-      if (provider.pages.hasUnpaid) lookups.find(place);
-      else lookups.miss(place, `no action before ${action.name} has left a payment page open`, true);
-    }
+    if (action.unpaid === true) this.lookUpUnpaidPage(action);
     await this.takeSteps(customer, action);
     return true;
   }
 
-  /** Carries out an action that is not under test. Its statements are recorded, since one of them may do the damage. */
+  /** How `earlier` must be taken, so that `action` can follow it. */
+  private timingOf(earlier: Action, action: Action, late: Action | undefined): Timing {
+    const { spec, earlyActions } = this.context;
+    const isCancelledWhilePending = earlyActions.includes(action.name) && undoesAction(action, earlier);
+    if (isCancelledWhilePending) return 'pending';
+    if (earlier === late) return 'late';
+    const needsItUnpaid = (each: Action) => each.unpaid === true && actionsBefore(each, spec).includes(earlier);
+    return [...actionsBefore(action, spec), action].some(needsItUnpaid) ? 'unpaid' : 'in time';
+  }
+
+  /** An action with `unpaid` is tested as the file asks only if a payment page is open. */
+  private lookUpUnpaidPage({ name, place = [] }: Action): void {
+    const { lookups, provider } = this.context;
+    if (provider.pages.hasUnpaid) lookups.find([...place, 'unpaid']);
+    else lookups.miss([...place, 'unpaid'], `no action before ${name} has left a payment page open`, true);
+  }
+
+  /**
+   * Carries out an action that is not under test, and returns whether it has succeeded. Its statements are recorded, since one
+   * may be to blame.
+   */
   async takeAhead(customer: Customer, action: Action, timing: Timing): Promise<boolean> {
     const { log, provider } = this.context;
     const isLate = timing === 'late';
@@ -158,7 +192,10 @@ export class ClientPool {
     return attempt.outcomes.do === 'ok' || ((isLate || isSentAhead) && attempt.isPending === true);
   }
 
-  /** For the fault `overtaken`: a function that sends an undo of the attempt before it. Undefined if no action can do that. */
+  /**
+   * For the fault `overtaken`: a function that sends the action which undoes this attempt, ahead of it. Undefined if there is
+   * none.
+   */
   overtaking(attempt: Attempt): (() => Promise<void>) | undefined {
     const { effect: action, customer } = attempt;
     const undoesIt = ({ claims, sum }: Action) =>
@@ -173,7 +210,10 @@ export class ClientPool {
       const sentAt = preciseTime();
       const early = this.newAttempt(customer, undo);
       this.begin(early);
-      /** The client sent the undo second, so it has the last word, although it arrives first. */
+      /**
+       * The client has sent the undo second, although it arrives first. So a successful undo is recorded as following the
+       * attempt.
+       */
       if ((await this.session.sendOnce(early, 'do')) === 'ok') attempt.ended = sentAt;
       early.ended = preciseTime();
     };
@@ -194,6 +234,7 @@ export class ClientPool {
     return true;
   }
 
+  /** Sends the attempt unless its outcome is clear already, and retries it as far as that is safe. */
   async carryOut(attempt: Attempt): Promise<void> {
     if (!this.begin(attempt)) return;
     const outcome = await this.session.sendUntilClear(attempt, 'do');
@@ -202,25 +243,30 @@ export class ClientPool {
     attempt.ended ??= preciseTime();
   }
 
-  /** Without a webhook, a shop learns of a payment by a later action that makes the same effect: its return page. */
+  /**
+   * Without a webhook, a shop learns of a payment when the buyer comes back to its *return page*. In the file, that is a later
+   * action which makes the same effect. Each buyer who has paid sends it now, unless the fault `never-returns` is due.
+   */
   async letBuyersReturn(): Promise<void> {
     const { spec, provider, faults, log } = this.context;
     provider.pages.letCustomersPay();
     for (const { effect, subject, state, call } of provider.pages.paid) {
       const buyer = this.customers.find(({ name }) => name === subject);
       const hasWebhook = spec.services.some(({ name, webhook }) => name === call.effect.at && webhook !== undefined);
-      const page = buyer === undefined || hasWebhook ? undefined : this.returnPageFor(buyer, effect, state);
-      if (buyer === undefined || page === undefined) continue;
-      if (faults.offer(page.name, allowed(['never-returns'], spec, page)) !== undefined)
+      if (buyer === undefined || hasWebhook) continue;
+      const page = this.returnPageFor(buyer, effect, state);
+      if (page === undefined) continue;
+      if (faults.offer(page.name, allowed(['never-returns'], spec, page)) !== undefined) {
         log.noteInjection('never-returns', `the buyer has paid, and never sends ${page.name}`);
-      else
-        await faults.within(null, async () => {
-          if (await isPossible(this.takeSteps(buyer, page))) await this.takeAhead(buyer, page, 'in time');
-        });
+        continue;
+      }
+      await faults.within(null, async () => {
+        if (await isPossible(this.takeSteps(buyer, page))) await this.takeAhead(buyer, page, 'in time');
+      });
     }
   }
 
-  /** An action that leads to the state of the payment, and that is the next one for this buyer. */
+  /** The action that this buyer can send next, and that claims the state in which the payment is. */
   private returnPageFor(buyer: Customer, effect: string, state: State | string): Action | undefined {
     const { spec } = this.context;
     const hasSent = (action: Action) => this.attemptsOf(buyer, action).some(({ began }) => began !== undefined);
@@ -233,9 +279,8 @@ export class ClientPool {
   private customersNamedIn({ raw, text: body }: Request): readonly Customer[] {
     const text = `${raw.url} ${JSON.stringify(raw.headers)} ${body}`;
     const words = text.split(/[^\w-]+/);
-    const owners = this.context.events
-      .flatMap(changesIn)
-      .flatMap(({ id, subject }) => (words.includes(id) ? subject : []));
+    const namedPayments = this.context.events.flatMap(changesIn).filter(({ id }) => words.includes(id));
+    const owners = namedPayments.map(({ subject }) => subject);
     const otherThan = (customer: Customer) => this.customers.find((each) => each !== customer);
     return this.customers.filter((each) => owners.includes(each.name) || each.isNamedIn(text, otherThan(each)));
   }
@@ -248,12 +293,16 @@ export class ClientPool {
   private async takeSteps(customer: Customer, action?: Action): Promise<void> {
     this.acting = [customer];
     const isStaff = customer === this.staff;
-    for (const step of this.context.spec.given)
-      if ((step.once === true) === isStaff && step.before === action?.name)
-        await take(this.session, { ...orderOf(customer, step), keyName: step.name });
+    const steps = this.context.spec.given.filter(
+      ({ once = false, before }) => once === isStaff && before === action?.name,
+    );
+    for (const step of steps) await take(this.session, { ...orderOf(customer, step), keyName: step.name });
   }
 
-  /** The client waits, and then believes the books, as a person at a back office does. */
+  /**
+   * For an action with `retry` whose outcome is unclear. Like a person in a back office, the client sends it again only if the
+   * books lack it.
+   */
   private async retryUnlessBooked(attempt: Attempt): Promise<void> {
     const { context, session } = this;
     const isBooked = await context.faults.within(null, async () => {

@@ -1,6 +1,12 @@
-/** How the harness calls a program that serves: over HTTP, or by MCP over stdio or HTTP. */
+/**
+ * The transport to the server under test: the interface `Client`, and its implementation for HTTP. `mcp-client.ts` has the
+ * other one.
+ *
+ * A request is sent in two stages. `prepare` opens the connection, and returns a function that writes the request without
+ * waiting for anything. So a caller can prepare several requests, and let them leave at the same moment.
+ */
 import { once } from 'node:events';
-import { type IncomingHttpHeaders, request } from 'node:http';
+import { type ClientRequest, type IncomingHttpHeaders, request } from 'node:http';
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
@@ -23,6 +29,7 @@ export interface Answer {
 
 export const NO_ANSWER: Answer = { status: null, text: '', json: undefined };
 
+/** A request that has been sent. */
 export interface Sending<Reply = Answer> {
   readonly answer: Promise<Reply>;
   hangUp(): void;
@@ -39,9 +46,9 @@ export interface Message {
 }
 
 export interface Client {
-  /** Its requests are calls of tools, whose errors do not say that nothing happened. */
+  /** Its requests are calls of tools. Unlike a 4xx, the error of a tool does not prove that nothing happened. */
   readonly isMcp: boolean;
-  /** After the server was started, until it answers. */
+  /** Called after each start of the server. Resolves when the server is ready. */
   open(): Promise<void>;
   /** Connects, and returns a function that sends at once: several messages can then leave at the same moment. */
   prepare(message: Message): Promise<() => Sending>;
@@ -54,15 +61,19 @@ export type ClientOf = (context: RunContext, server: ServerSpec) => Client;
 export const payloadOf = (route: Route, values: Values): unknown =>
   filled(route.with ?? route.form ?? route.body, values);
 
-function pairsOf(value: unknown, name: string): [string, string][] {
-  if (!isObject(value)) return value === undefined || value === null ? [] : [[name, String(value)]];
-  return Object.entries(value).flatMap(([key, inner]) => pairsOf(inner, name === '' ? key : `${name}[${key}]`));
+function formPairsOf(value: unknown, name: string): [name: string, value: string][] {
+  if (value === undefined || value === null) return [];
+  if (!isObject(value)) return [[name, String(value)]];
+  return Object.entries(value).flatMap(([key, inner]) => formPairsOf(inner, name === '' ? key : `${name}[${key}]`));
 }
 
-/** As browsers send it, and with nested members as `metadata[order]`. */
-export const formOf = (fields: unknown): URLSearchParams => new URLSearchParams(pairsOf(fields, ''));
+/** Encodes a form as browsers send it. A nested field gets a name such as `metadata[order]`. */
+export const formOf = (fields: unknown): URLSearchParams => new URLSearchParams(formPairsOf(fields, ''));
 
-/** The message's payload and headers, with its key where the file wants it. */
+/**
+ * The message's payload and headers, with its idempotency key added at `place`, such as `header:Idempotency-Key` or
+ * `body:meta.key`.
+ */
 export function keyed(
   place: string | undefined,
   { payload, key, headers = {} }: Message,
@@ -80,6 +91,18 @@ export interface HttpReply extends Answer {
 
 const POLL_MS = 15;
 const MAX_REPLY = 16 * 2 ** 20;
+const NO_HTTP_REPLY: HttpReply = { ...NO_ANSWER, headers: {} };
+
+interface Body {
+  readonly text: string;
+  readonly type: string;
+}
+
+function encodedBody(payload: unknown): Body | undefined {
+  if (payload === undefined) return undefined;
+  if (payload instanceof URLSearchParams) return { text: String(payload), type: 'application/x-www-form-urlencoded' };
+  return { text: jsonText(payload), type: 'application/json' };
+}
 
 /** The server's HTTP port. Every request has a connection of its own. */
 export class HttpPort {
@@ -90,23 +113,30 @@ export class HttpPort {
   constructor(context: RunContext, server: ServerSpec) {
     this.context = context;
     this.server = server;
-    this.url = new URL(
-      server.url ?? `http://localhost:${typeof server.port === 'number' ? server.port : context.site.programPort}`,
-    );
+    const port = () => (typeof server.port === 'number' ? server.port : context.site.programPort);
+    this.url = new URL(server.url ?? `http://localhost:${port()}`);
   }
 
+  /**
+   * Waits until the file's `ready` request succeeds, or without one until the port accepts. `program` is undefined if the
+   * harness has not started the server.
+   */
   async ready(program: Program | undefined): Promise<void> {
     const { context, server } = this;
     const [method = '', path = ''] = server.ready?.split(' ') ?? [];
     const place = [context.spec.kind, 'ready'];
     for (;;) {
-      const socket = server.ready === undefined ? await this.socket() : undefined;
-      socket?.destroy();
-      const reply = server.ready === undefined ? undefined : await (await this.prepare(method, path, {}))().answer;
-      if (socket !== undefined) return;
-      if ((reply?.status ?? 500) < 400) return context.lookups.find(place);
-      if (reply?.status != null)
-        context.lookups.miss(place, `"ready" never succeeded: ${server.ready} was answered ${reply.status}`, false);
+      if (server.ready === undefined) {
+        const socket = await this.socket();
+        socket?.destroy();
+        if (socket !== undefined) return;
+      } else {
+        const send = await this.prepare(method, path, {});
+        const { status } = await send().answer;
+        if (status !== null && status < 400) return context.lookups.find(place);
+        if (status !== null)
+          context.lookups.miss(place, `"ready" never succeeded: ${server.ready} was answered ${status}`, false);
+      }
       if (program === undefined) throw new CouldNotRun('target', `${this.url.origin} does not answer`);
       if (program.exit !== undefined)
         throw new CouldNotRun('target', `the server ${program.exit.text} before it was ready: ${program.said}`);
@@ -115,70 +145,88 @@ export class HttpPort {
     }
   }
 
+  /** `payload` is sent as JSON, unless it is a form. `onData` gets the whole response so far, each time that it grows. */
   async prepare(
     method: string,
     path: string,
-    headers: Record<string, string>,
-    json?: unknown,
-    grown?: (soFar: string) => void,
+    ownHeaders: Record<string, string>,
+    payload?: unknown,
+    onData?: (soFar: string) => void,
   ): Promise<() => Sending<HttpReply>> {
-    const { context, server, url } = this;
+    const { context, url } = this;
     const socket = await this.socket();
-    const silence = { ...NO_ANSWER, headers: {} };
-    if (socket === undefined) return () => ({ answer: Promise.resolve(silence), hangUp: () => {} });
-    const isForm = json instanceof URLSearchParams;
-    const body = json === undefined ? undefined : isForm ? String(json) : jsonText(json);
-    const type = isForm ? 'application/x-www-form-urlencoded' : 'application/json';
-    /** A header with a kept value comes with the message, once that value is known. */
-    const kept = keptNamesOf(context.spec);
-    const fixed = Object.entries(server.headers ?? {}).filter(([, text]) =>
-      placeholdersIn(text).every((name) => !kept.includes(name)),
-    );
-    const all = {
+    if (socket === undefined) return () => ({ answer: Promise.resolve(NO_HTTP_REPLY), hangUp: () => {} });
+    const body = encodedBody(payload);
+    const headers = {
       host: url.host,
-      ...(body === undefined ? {} : { 'content-type': type, 'content-length': Buffer.byteLength(body) }),
-      ...(filled(Object.fromEntries(fixed), context.values) as object),
-      ...headers,
+      ...(body && { 'content-type': body.type, 'content-length': Buffer.byteLength(body.text) }),
+      ...this.commonHeaders(),
+      ...ownHeaders,
     };
-    const { credentials } = context.deployment;
-    credentials.addRequest(path, all, context.spec.key);
+    context.deployment.credentials.addRequest(path, headers, context.spec.key);
     return () => {
+      const basePath = url.pathname.replace(/\/$/, '');
+      const printablePath = path.replace(/[^!-~]+/g, encodeURIComponent);
       const sent = request({
         method,
-        path: `${url.pathname.replace(/\/$/, '')}${path.replace(/[^!-~]+/g, encodeURIComponent)}` || '/',
-        headers: all,
+        path: `${basePath}${printablePath}` || '/',
+        headers,
         maxHeaderSize: MAX_HEADER_BYTES,
         createConnection: () => socket,
       });
-      const answer = new Promise<HttpReply>((resolve) => {
-        sent.on('error', () => resolve(silence)).end(body);
-        sent.on('response', (response) => {
-          let text = '';
-          response.setEncoding('utf8').on('data', (part: string) => {
-            text += part;
-            grown?.(text);
-            if (text.length > MAX_REPLY)
-              context.halt(new CouldNotRun('target', 'the server sent a reply of more than 16 MiB'));
-          });
-          response.on('error', () => resolve(silence));
-          const { statusCode: status = null, headers: got } = response;
-          credentials.addCookies(got['set-cookie']);
-          response.on('end', () => resolve({ status, headers: got, location: got.location, text, json: jsonIn(text) }));
-        });
-      });
-      return {
-        answer: context
-          .until(answer)
-          .catch(() => silence)
-          .finally(() => socket.destroy()),
-        hangUp: () => void sent.destroy(),
-      };
+      const answer = context
+        .until(this.exchange(sent, body?.text, onData))
+        .catch(() => NO_HTTP_REPLY)
+        .finally(() => socket.destroy());
+      return { answer, hangUp: () => void sent.destroy() };
     };
   }
 
-  /** Undefined if nothing listens. */
+  /**
+   * The headers that the file gives for all requests. One with a value that a customer keeps is left out, and comes with the
+   * message.
+   */
+  private commonHeaders(): object {
+    const { context, server } = this;
+    const kept = keptNamesOf(context.spec);
+    const common = Object.entries(server.headers ?? {}).filter(([, text]) =>
+      placeholdersIn(text).every((name) => !kept.includes(name)),
+    );
+    return filled(Object.fromEntries(common), context.values) as object;
+  }
+
+  /** Writes the body, and reads the response to its end. */
+  private exchange(
+    sent: ClientRequest,
+    body: string | undefined,
+    onData?: (soFar: string) => void,
+  ): Promise<HttpReply> {
+    const { context } = this;
+    return new Promise((resolve) => {
+      sent.on('error', () => resolve(NO_HTTP_REPLY)).end(body);
+      sent.on('response', (response) => {
+        let text = '';
+        response.setEncoding('utf8').on('data', (part: string) => {
+          text += part;
+          onData?.(text);
+          if (text.length > MAX_REPLY)
+            context.halt(new CouldNotRun('target', 'the server sent a reply of more than 16 MiB'));
+        });
+        response.on('error', () => resolve(NO_HTTP_REPLY));
+        const { statusCode: status = null, headers } = response;
+        context.deployment.credentials.addCookies(headers['set-cookie']);
+        response.on('end', () => resolve({ status, headers, location: headers.location, text, json: jsonIn(text) }));
+      });
+    });
+  }
+
+  /**
+   * Opens a connection; undefined if nothing listens. A server that the harness has started is reached in the network of its
+   * sandbox.
+   */
   private async socket(): Promise<Socket | undefined> {
     const { protocol, hostname, port } = this.url;
+    /** A URL has an IPv6 address in brackets. */
     const host = hostname.replace(/^\[|\]$/g, '');
     try {
       let socket: Socket;
@@ -201,15 +249,21 @@ export class HttpPort {
   }
 }
 
+/** The route's path with its placeholders filled. `:id` and `:order` are other spellings of `{id}` and `{order}`. */
 export function pathOf({ route, values }: Pick<Message, 'route' | 'values'>): string {
   const encoded: Values = (name) => (values(name) === undefined ? undefined : encodeURIComponent(String(values(name))));
   return filledText(route.path.replace(/(?<=[/=]):(id|order)\b/g, '{$1}'), encoded);
 }
 
-/** With the path of the server's URL. A tool or a command has none. */
+/** The whole path as the server sees it, which begins with the path of the server's URL. A tool or a command has none. */
 export function sentPathOf({ url }: ServerSpec, message: Pick<Message, 'route' | 'values'>): string | undefined {
   const base = url === undefined ? '' : new URL(url).pathname.replace(/\/$/, '');
   return message.route.call === undefined ? undefined : `${base}${pathOf(message)}`;
+}
+
+function bodyOf({ form, graphql }: Route, payload: unknown): unknown {
+  if (form !== undefined) return formOf(payload);
+  return graphql === undefined ? payload : { query: graphql, variables: payload };
 }
 
 export function httpClient(context: RunContext, server: ServerSpec): Client {
@@ -219,10 +273,10 @@ export function httpClient(context: RunContext, server: ServerSpec): Client {
     open: () => port.ready(context.target),
     prepare(message) {
       const [payload, headers] = keyed(context.spec.key, message);
-      const { method, form, graphql: query } = message.route;
-      const body = form !== undefined ? formOf(payload) : query === undefined ? payload : { query, variables: payload };
-      const sealed = signed(context.spec, form === undefined ? server.sign : undefined, body, context.now());
-      return port.prepare(method, pathOf(message), { ...headers, ...sealed.headers }, sealed.json);
+      const { route } = message;
+      const signing = route.form === undefined ? server.sign : undefined;
+      const signedBody = signed(context.spec, signing, bodyOf(route, payload), context.now());
+      return port.prepare(route.method, pathOf(message), { ...headers, ...signedBody.headers }, signedBody.json);
     },
     isIdempotent: () => true,
   };

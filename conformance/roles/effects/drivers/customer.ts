@@ -1,4 +1,7 @@
-/** What one user of an application carries from request to request: cookies, and values that were kept from answers. */
+/**
+ * What one simulated customer carries from request to request: cookies, and the values that the file says to `keep` from responses,
+ * such as a token or the id of a cart.
+ */
 
 import { createRequire } from 'node:module';
 import type * as Cookies from 'tough-cookie';
@@ -6,27 +9,35 @@ import { asText, pointedAt } from '../../../../io/values.ts';
 import type { Route } from '../file/spec.ts';
 import type { Answer } from './client.ts';
 
-/** A shorter value, such as a row number, may be in a request by chance. */
-const TELLING_LENGTH = 6;
-/** Under test a program has neither its real name nor TLS, so every cookie counts as one of this site. */
+/** A value identifies its customer only from this length on. A shorter one, such as a row number, may be in a request by chance. */
+const MIN_IDENTIFYING_LENGTH = 6;
+/**
+ * Under test, a program has neither its real host name nor TLS. So all its cookies are stored as if they came from this secure
+ * site.
+ */
 const SITE = 'https://localhost';
 
+/**
+ * Finds a value in a response. `source` is a JSON pointer such as `/cart/id`, a header such as `header:Location`, a header with a
+ * pattern such as `header:Location /carts/*`, or `text:` with a pattern for the body.
+ */
 export function valueAt(source: string, { json, text, headers = {} }: Answer): unknown {
   if (source.startsWith('/')) return pointedAt(json, source);
-  const where = source.slice(source.indexOf(':') + 1);
-  if (source.startsWith('header:')) {
-    const [name = '', pattern] = where.split(/ (.*)/s);
-    const lines = [headers[name.toLowerCase()]].flat();
-    return pattern === undefined ? lines[0] : textAt(pattern, lines.join('\n'));
-  }
-  return textAt(where, text);
+  const afterPrefix = source.slice(source.indexOf(':') + 1);
+  if (!source.startsWith('header:')) return matchOfStar(afterPrefix, text);
+  const [name = '', pattern] = afterPrefix.split(/ (.*)/s);
+  const lines = [headers[name.toLowerCase()]].flat();
+  return pattern === undefined ? lines[0] : matchOfStar(pattern, lines.join('\n'));
 }
 
-function textAt(where: string, text: string): string | undefined {
-  const [before = '', after = ''] = [where.slice(0, where.indexOf('*')), where.slice(where.indexOf('*') + 1)];
-  const rest = text.includes(before) ? text.slice(text.indexOf(before) + before.length) : undefined;
-  if (after === '') return rest?.trim().split(/\s/)[0];
-  return rest?.includes(after) === true ? rest.slice(0, rest.indexOf(after)) : undefined;
+/** What stands in the text in place of the pattern's `*`, as in `value="*"`. A star at the end of the pattern matches one word. */
+function matchOfStar(pattern: string, text: string): string | undefined {
+  const star = pattern.indexOf('*');
+  const [before, after] = [pattern.slice(0, star), pattern.slice(star + 1)];
+  if (!text.includes(before)) return undefined;
+  const rest = text.slice(text.indexOf(before) + before.length);
+  if (after === '') return rest.trim().split(/\s/)[0];
+  return rest.includes(after) ? rest.slice(0, rest.indexOf(after)) : undefined;
 }
 
 export class Customer {
@@ -36,7 +47,7 @@ export class Customer {
   private jar: Cookies.CookieJar | undefined;
   readonly staff: Customer | undefined;
 
-  /** The values that `staff` has kept are known to this customer too. */
+  /** `staff` takes the steps of `given` that have `once`. The values that it has kept are known to this customer too. */
   constructor(name: string, staff?: Customer) {
     this.name = name;
     this.staff = staff;
@@ -54,19 +65,21 @@ export class Customer {
     return this.cookieAt(undefined);
   }
 
-  /** Without a path: all that have not expired. */
+  /** The `Cookie` header for a request to this path. Without a path, it has all cookies that have not expired. */
   cookieAt(path: string | undefined): string | undefined {
     return this.jar?.getCookieStringSync(`${SITE}${path ?? ''}`, { allPaths: path === undefined }) || undefined;
   }
 
-  /** Whether a call to a provider has something that only this customer has. */
+  /** Whether the text of a call contains this customer's name, or a kept value that the other customer does not share. */
   isNamedIn(text: string, other: Customer | undefined): boolean {
-    const own = [...this.kept].flatMap(([name, value]) => (other?.value(name) === value ? [] : (asText(value) ?? [])));
-    return [this.name, ...own].some((each) => each.length >= TELLING_LENGTH && text.includes(each));
+    const unshared = [...this.kept].filter(([name, value]) => other?.value(name) !== value);
+    const identifiers = [this.name, ...unshared.flatMap(([, value]) => asText(value) ?? [])];
+    return identifiers.some((each) => each.length >= MIN_IDENTIFYING_LENGTH && text.includes(each));
   }
 
   takeCookies({ headers }: Answer): void {
     for (const line of headers?.['set-cookie'] ?? []) {
+      /** The library is loaded only when a program sets a cookie. */
       const { Cookie, CookieJar }: typeof Cookies = createRequire(import.meta.url)('tough-cookie');
       const cookie = Cookie.parse(line, { loose: true });
       this.jar ??= new CookieJar(undefined, { prefixSecurity: 'unsafe-disabled' });
@@ -74,13 +87,14 @@ export class Customer {
     }
   }
 
-  /** Returns the names whose value the answer does not have. */
+  /** Stores the values that the route is to `keep`. Returns the names of those that the response lacks. */
   keep({ keep = {} }: Route, answer: Answer): readonly string[] {
-    return Object.entries(keep).flatMap(([name, source]) => {
-      const value = valueAt(source, answer) ?? undefined;
-      if (value === undefined) return [name];
-      this.kept.set(name, value);
-      return [];
-    });
+    const missing: string[] = [];
+    for (const [name, source] of Object.entries(keep)) {
+      const value = valueAt(source, answer);
+      if (value === undefined || value === null) missing.push(name);
+      else this.kept.set(name, value);
+    }
+    return missing;
   }
 }

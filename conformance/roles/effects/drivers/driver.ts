@@ -1,7 +1,11 @@
-/** A driver takes the program through one run, and records what happens. It gives no verdict. */
+/**
+ * A driver takes the program through one run, and records what happens. It gives no verdict. There is one for each form of file:
+ * scripts, resources and actions. The run calls `run` once, and the other methods as the program's calls arrive.
+ */
 import type { Effect } from '../file/spec.ts';
 import type { WorkerName } from '../history/events.ts';
 import type { History } from '../history/history.ts';
+import type { Sighting } from '../history/records.ts';
 import type { Call } from '../provider/request.ts';
 import type { Arrival } from '../sandbox/callers.ts';
 
@@ -11,21 +15,24 @@ export interface Driver {
   subjectOf(call: Call, worker?: WorkerName): string | undefined;
   /** Called before a call of the program is carried out. The driver may hold it while a concurrent request runs. */
   meet?(arrival: Arrival): Promise<void> | undefined;
-  /** What a book, a list or an invariant says at the moment, in words, by order. */
-  sight?(record: Effect): Promise<ReadonlyMap<string, string>>;
+  /** Reads a book, a list or an invariant at this moment, for each order. Only the replay of a failure asks for that. */
+  sight?(record: Effect): Promise<Sighting['values']>;
 }
 
 /** The part of a history that only the driver knows. */
 export type ClientHistory = Pick<History, 'orders' | 'operations' | 'snapshots' | 'clientFault'>;
 
 export interface Recording extends ClientHistory {
-  /** How the run ended. Pruning takes two runs with the same ending for alike. */
+  /** How the run ended, as a text that is only compared. Pruning treats two runs as alike only if their endings are equal. */
   readonly ending: string;
   /** What the driver could not do as planned. */
   readonly warnings?: readonly string[];
   /** The action that the run is about has succeeded. */
   readonly isDone?: boolean;
-  /** The points between these indexes are likely the program's upkeep, and get no faults. */
+  /**
+   * A range of indexes into the run's fault points. These points are likely the program's housekeeping, so the search skips
+   * them.
+   */
   readonly spared?: readonly [from: number, to: number] | undefined;
   /** Of a script's run without faults: for each effect, the orders that it asked for. */
   readonly ordersByEffect?: Record<string, string[]>;

@@ -1,4 +1,7 @@
-/** Collects the events of one run, each with its time, and knows which phase the run is in. */
+/**
+ * Collects the events of one run, each with its time. It also keeps the *asides*: the spans of time in which the harness itself
+ * ran a step, a query or `recover`. They tell a report that a call during such a span may not belong to any request.
+ */
 import { preciseTime } from '../../../../io/clock.ts';
 import { CLIENT, type Event, type Phase, PROGRAM } from '../history/events.ts';
 import type { Aside } from '../history/history.ts';
@@ -6,9 +9,12 @@ import type { Aside } from '../history/history.ts';
 export class EventLog {
   readonly events: Event[] = [];
   readonly asides: Aside[] = [];
-  /** Undefined while a request or a script is under way. */
+  /** Each call of the program is marked with it. It is undefined while a request or a script is under way. */
   phase: Phase | undefined;
-  /** Statements are recorded although no fault is tried and no phase is on. */
+  /**
+   * Usually statements are recorded only while faults are tried or `phase` is set. While this is true, they are recorded
+   * anyway.
+   */
   isRecordingStatements = false;
 
   record(event: Event): void {
@@ -16,7 +22,7 @@ export class EventLog {
     this.events.push(event);
   }
 
-  /** The text follows the name of the party. */
+  /** A report prints the party and then the text, as in "client waits 500 ms". */
   note(party: string, text: string): void {
     this.record({ type: 'note', kind: 'other', party, text });
   }
@@ -25,7 +31,7 @@ export class EventLog {
     this.record({ type: 'note', kind: 'other', party, text: `injects ${fault}: ${how}`, isInjection: true });
   }
 
-  /** `inPast` is the same text for a cause, where it differs. */
+  /** `inPast` is the text in the past tense, as the cause of a failure retells it: "was killed" for "is killed". */
   noteCrash(text: string, inPast = text, party = PROGRAM): void {
     this.record({ type: 'note', kind: 'crash', party, text, retold: `the ${party} ${inPast}` });
   }
@@ -34,7 +40,7 @@ export class EventLog {
     this.record({ type: 'note', kind: 'restart', party, text: 'is started again' });
   }
 
-  /** Notes how long work of the harness lasts that has just begun. */
+  /** Records an aside from now until the work ends. */
   aside<T>(kind: Aside['kind'], work: Promise<T>): Promise<T> {
     const aside = { kind, from: preciseTime(), to: Number.MAX_VALUE };
     this.asides.push(aside);

@@ -1,4 +1,10 @@
-/** The fault points of one run. A call becomes a point only during work that has a scope, and gets the fault that the schedule has for it. */
+/**
+ * The fault points of one run. A *place* is a kind of moment, such as the call `charge.do`. Whenever the run comes to a place,
+ * it *offers* the faults that are possible there. That makes a *point* with an id such as `pay/charge.do#2`, and returns the
+ * fault that the schedule has for that id. The search builds its next schedules from the points of a run.
+ *
+ * Points are made only within a *scope*, here `pay`. Whatever happens outside of one, such as a login, gets no faults.
+ */
 import { preciseTime } from '../../../../io/clock.ts';
 import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
 import { Injector } from '../../../search/injector.ts';
@@ -6,7 +12,7 @@ import { inScope, isProviderWrite, parsePoint } from '../history/points.ts';
 import type { Arrival } from '../sandbox/callers.ts';
 
 export interface Scope {
-  /** It begins the ids of the points: an action, or a resource with a verb. It is empty for a script. */
+  /** The first part of the ids of its points: an action, or a resource with a verb. It is empty for a script. */
   readonly name: string;
   /** Calls still become points, but none gets a fault. */
   readonly isSpared?: boolean;
@@ -26,12 +32,13 @@ export class FaultPoints {
   private readonly isSpared: (place: string) => boolean;
   private readonly latestIds = new Map<string, string | undefined>();
 
-  /** `isSpared` tells the places that are no points at the moment, whatever the scope. */
+  /** `isSpared` says whether a place must not become a point at the moment, even within a scope. */
   constructor(schedule: FaultSchedule, isSpared: (place: string) => boolean) {
     this.injector = new Injector(schedule);
     this.isSpared = isSpared;
   }
 
+  /** Whether the run is within a scope, so that faults may be injected. */
   get isTrying(): boolean {
     return this.scope !== null;
   }
@@ -41,7 +48,7 @@ export class FaultPoints {
     return this.injector.struck.length;
   }
 
-  /** With the scope null, no fault is tried during the work. */
+  /** Does the work within this scope. With the scope null, no fault is tried during the work. */
   async within<T>(scope: Scope | null, work: () => Promise<T>): Promise<T> {
     const outer = this.scope;
     this.scope = scope;
@@ -53,7 +60,10 @@ export class FaultPoints {
     }
   }
 
-  /** For a query of the harness that passes through the program: it gets no faults, while the worker and all writes to providers still do. */
+  /**
+   * Runs a query that the program answers. Its reads get no faults. Calls of the worker and writes to providers are no part of
+   * it, and still do.
+   */
   async duringQuery<T>(work: () => Promise<T>): Promise<T> {
     this.isQuerying = true;
     try {
@@ -72,11 +82,12 @@ export class FaultPoints {
   /** Makes a point of the place, where one of these faults could be injected, and returns the one that is due there. */
   offer<Name extends FaultName>(place: string, faults: readonly Name[]): Name | undefined {
     const { scope, injector } = this;
+    /** The place may also name a concurrent request, as in `charge.do and refund`. */
     const call = parsePoint(place).place;
     const isOfWorker = this.placesOfWorker.has(call);
-    const isLeftOut = this.isQuerying && !isOfWorker && !isProviderWrite(call);
+    const isPartOfQuery = this.isQuerying && !isOfWorker && !isProviderWrite(call);
     this.latestIds.delete(place);
-    if (scope === null || isLeftOut || this.isSpared(place)) return undefined;
+    if (scope === null || isPartOfQuery || this.isSpared(place)) return undefined;
     const due = injector.at(inScope(scope.name, place), scope.isSpared ? [] : faults);
     const id = injector.points.at(-1)?.id;
     this.latestIds.set(place, id);

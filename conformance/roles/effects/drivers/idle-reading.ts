@@ -1,6 +1,7 @@
 /**
- * Under a clock, much time passes at the end of a run. A second hold, or a broken invariant, might expire unseen meanwhile. So
- * the records are also read where a run without a clock would end, after the same chances of a repair.
+ * Under a clock, much time passes at the end of a run, and a violation may expire unseen meanwhile. For example, a seat is held
+ * twice, and both holds have lapsed a day later. So the records are also read earlier, as soon as the program is idle. That is the
+ * *idle reading*. It is taken where a run without a clock would end, and the program first gets the same chances of a repair.
  */
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { check, type Violation } from '../check/check.ts';
@@ -12,23 +13,27 @@ import type { ClientHistory } from './driver.ts';
 import type { RunContext } from './run-context.ts';
 import { deliverLateCalls, recover } from './settling.ts';
 
+/** The books, lists and invariants. */
 const recordsOf = ({ spec }: RunContext) => [
   ...countedEffectsOf(spec).filter(({ at }) => at === undefined),
   ...spec.always,
 ];
 
-/** A schedule that lets time pass has no counterpart without a clock. */
+/** It is not taken after the fault `time-passes`, since no run without a clock is comparable to that one. */
 export const needsIdleReading = (context: RunContext): boolean =>
   context.time !== undefined && context.time.jumpMs === undefined && recordsOf(context).length > 0;
 
-/** A server that calls a provider in the background, or that a fault has hit there, is its own worker. */
+/**
+ * Whether something may yet make a repair: the file's worker, or a server that has called a provider or met a fault in the
+ * background.
+ */
 export function hasWorker({ spec, events }: RunContext): boolean {
   const background = callsIn(events).filter(({ phase }) => phase === 'background');
   return spec.worker !== undefined || background.some(({ fault, isStatement }) => fault !== null || !isStatement);
 }
 
-/** A book that only lags may catch up until the end. These violations count as soon as the program is idle. */
-const cannotCatchUp = ({ rule, account }: Violation): boolean =>
+/** The violations that count in the idle reading. Any other may be a book that only lags, and that catches up before the end. */
+const countsWhenIdle = ({ rule, account }: Violation): boolean =>
   rule === 'EFFECT-INVARIANT' || (rule === 'SAGA-DOUBLE' && account?.isAtProvider === false);
 
 interface Running {
@@ -37,8 +42,9 @@ interface Running {
 }
 
 /**
- * The program must be idle. `read` takes a snapshot, and `recorded` gives all else that the driver has recorded so far. There is no
- * reading if a query fails, since it may need something that only a timer makes.
+ * Returns the idle reading, as a list of one snapshot. The program must be idle. `read` takes a snapshot, and `recorded` gives
+ * all else that the driver has recorded so far. If a query fails, the list is empty, since the query may need something that
+ * only a timer makes.
  */
 export async function takeIdleReading(
   running: Running,
@@ -57,6 +63,7 @@ export async function takeIdleReading(
 
 class UnreadableRecord extends Error {}
 
+/** Reads the records. While they show a violation, it waits for background work, then lets late calls arrive and runs `recover`. */
 async function readAfterRepairs(
   { context, process }: Running,
   read: (moment: Snapshot['moment']) => Promise<Snapshot>,
@@ -70,9 +77,10 @@ async function readAfterRepairs(
   const readNow = () => (recordsOf(context).every(isSql) ? readIdle() : faults.duringQuery(readIdle));
   const needsRepair = (idle: Snapshot): boolean => {
     const soFar = recorded();
+    /** The checker needs a snapshot of the end, so this one stands for both. */
     const snapshots = [...soFar.snapshots, idle, { ...idle, moment: 'end' } as const];
     const { violations, consequences } = check(spec, context.history({ ...soFar, snapshots }));
-    return [...violations, ...consequences].some(cannotCatchUp);
+    return [...violations, ...consequences].some(countsWhenIdle);
   };
 
   let idle = await readNow();
@@ -82,6 +90,7 @@ async function readAfterRepairs(
     idle = await readNow();
   }
   if (!needsRepair(idle)) return idle;
+  /** `recover` leaves the log in its own phase, but this run goes on afterwards. */
   const { phase } = log;
   await faults.within(null, async () => {
     await deliverLateCalls(context);

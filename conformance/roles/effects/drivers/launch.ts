@@ -1,4 +1,7 @@
-/** How a command of the file is started: with its placeholders filled, in its folder, and with variables that lead it to the harness. */
+/**
+ * How a command of the file is started: with its placeholders filled, in its folder, and with variables that lead it to the
+ * harness.
+ */
 import { resolve } from 'node:path';
 import { filledCommand } from '../../../../io/launch/filled-command.ts';
 import type { Launch } from '../../../../io/launch/process.ts';
@@ -25,7 +28,10 @@ export interface Setting {
 /** A variable whose whole value is the order or its id. */
 const NAMES_ORDER = /^\{(order|id)\}$/;
 
-/** `commandValues` fills the placeholders of this command. It may know more than the run does, such as the order that it is asked for. */
+/**
+ * `commandValues` fills the placeholders of this command. It may know more than the run does, such as the order that it is
+ * asked for.
+ */
 export function launchOf(
   setting: Setting,
   command: string,

@@ -1,6 +1,8 @@
 /**
- * Where a concurrent request could meet the tested action, and whether the schedule wants that there. Such a request is a fault
- * like any other, so the search, shrinking and replay need nothing new for it. `meeting.ts` sends it.
+ * Decides where a concurrent request meets the tested action. At each place, such as a statement, it offers one fault point for
+ * each request that could be sent there: `sql(COMMIT) and refund`, `sql(COMMIT) and its copy`. If the schedule has one of these
+ * points, that request is *due*, and `meeting.ts` sends it. Since it is a fault like any other, search, shrinking and replay
+ * need nothing new.
  */
 import type { FaultName, FlowFaultName } from '../../../search/faults.ts';
 import { jobsOf } from '../clock/jobs.ts';
@@ -14,13 +16,16 @@ import type { Session } from './session.ts';
 const PENDING_JOB = 'pending job';
 
 export class MeetingPoints {
-  /** The request that the schedule names, and that must be prepared. A webhook that is sent again needs no preparation. */
+  /**
+   * The request that must be prepared, because the schedule or `beside` names it. It is never "the webhook again", which needs
+   * no preparation.
+   */
   readonly planned: ConcurrentRequest | undefined;
   /** The schedule lets time pass before the concurrent request is sent. */
   readonly isAfterDelay: boolean;
-  /** That time passes before the tested request, and the concurrent one comes between the two. */
+  /** The sequence is: time passes, then the concurrent request is sent, and only then the tested one. */
   readonly isBeforeRequest: boolean;
-  /** The request whose fault has come up. A run has at most one. */
+  /** The request that has become due. A run has at most one. */
   met: ConcurrentRequest | undefined;
   private readonly session: Session;
   private readonly tested: Attempt;
@@ -40,15 +45,22 @@ export class MeetingPoints {
       this.isAfterDelay && delayed?.place === 'request' && delayed.companion === this.planned?.name;
   }
 
-  /** Makes a point of the place for each request that could meet the action there in this way. True if the schedule has one of them. */
+  /**
+   * Offers a point for each request that could meet the action here in this way. If the schedule has one, it sets `met` and
+   * returns true.
+   */
   isDue(place: string, way: FlowFaultName, heldLabel = ''): boolean {
     if (this.met !== undefined) return false;
     const { faults, log } = this.session.context;
-    this.met = this.candidates
-      .filter((request) => this.faultsFor(request, way).length > 0 && this.canMeet(request))
-      .find((request) => faults.offer(withCompanion(place, request.name), this.faultsFor(request, way)) !== undefined);
+    const possible = this.candidates.filter(
+      (request) => this.faultsFor(request, way).length > 0 && this.canMeet(request),
+    );
+    this.met = possible.find(
+      (request) => faults.offer(withCompanion(place, request.name), this.faultsFor(request, way)) !== undefined,
+    );
     if (this.met === undefined) return false;
     const when = { followed: 'after it', together: 'at the same moment', rival: `while it holds ${heldLabel}` }[way];
+    /** After a delay the fault is `time-passes`, which the clock notes itself. */
     if (!this.isAfterDelay) log.noteInjection(way, `it sends ${this.met.name} ${when}`);
     return true;
   }
@@ -78,6 +90,7 @@ export class MeetingPoints {
     return kind === 'copy' || (kind === 'own' && sent.includes(action));
   }
 
+  /** Whether the request can be sent at this moment. */
   private canMeet(request: ConcurrentRequest): boolean {
     const { context, deliveries } = this.session;
     if (context.time?.isTooLateToRepeat && this.isRepeat(request)) return false;
@@ -88,14 +101,20 @@ export class MeetingPoints {
     return !needsWithheldWebhook || deliveries.hasWithheld;
   }
 
-  /** The way itself, and under a clock `time-passes`, which sends the request in the same way after a delay. */
+  /**
+   * The faults that send the request in this way: the way itself, and under a clock `time-passes`, which does the same after a
+   * delay.
+   */
   private faultsFor(request: ConcurrentRequest, way: FlowFaultName): readonly FaultName[] {
     const { time, spec } = this.session.context;
     const action = this.tested.effect;
     const delays = time?.faults(action) ?? [];
     /** A copy that follows at once is the fault `repeat`, so only its delayed form is new. */
     if (!request.faults.includes(way)) return request.kind === 'copy' && way === 'followed' ? delays : [];
-    /** Jobs run anyway while time passes. Before the tested request, time matters only if something has come earlier. */
+    /**
+     * A delay adds nothing before a scheduled job, which runs anyway while time passes. Nor does it before a customer's first
+     * action.
+     */
     const isJob = jobsOf(spec).some(({ name }) => name === request.name);
     const isDelayPointless = isJob || (way === 'together' && action.after.length === 0);
     return isDelayPointless ? [way] : [way, ...delays];

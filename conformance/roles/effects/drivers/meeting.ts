@@ -1,4 +1,15 @@
-/** Prepares the concurrent request that a schedule names, and sends it before, with, during or after the tested action. */
+/**
+ * A *meeting* is the tested action together with one concurrent request, which the schedule names. This class prepares that request
+ * and sends it. The driver calls it at each moment at which the request could be due, and at most one of these applies:
+ *
+ * - `sendBeforeIfDue`: after time has passed, and before the tested request.
+ * - `sendTogetherIfDue`: at the same moment as the tested request.
+ * - `sendWhilePendingIfDue`: after its response, and before the worker begins its job.
+ * - `holdForRivalIfDue`: while one of the program's calls is held.
+ * - `finishOrFollow`: after the tested action.
+ *
+ * In the third and the fourth case, the request is called a *rival*. `concurrent-requests.ts` explains the kinds of requests.
+ */
 import { preciseTime } from '../../../../io/clock.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
@@ -9,7 +20,7 @@ import type { Arrival } from '../sandbox/callers.ts';
 import { together } from './client-faults.ts';
 import { orderOf } from './client-order.ts';
 import type { Attempt, ClientPool } from './client-pool.ts';
-import { isSentByClient } from './concurrent-requests.ts';
+import { type ConcurrentRequest, isSentByClient } from './concurrent-requests.ts';
 import { MeetingPoints } from './meeting-points.ts';
 import { isPossible, logInAgain } from './queries.ts';
 import type { RunContext } from './run-context.ts';
@@ -49,39 +60,45 @@ export class Meeting {
 
   get warnings(): readonly string[] {
     const { met, planned } = this.points;
-    const wasSent =
-      planned === undefined
-        ? this.rivalEnded !== undefined
-        : !isSentByClient(planned) || this.second?.began !== undefined;
+    const neverSent = met !== undefined && !this.wasSent(planned);
     return [
-      ...(met !== undefined && !wasSent
-        ? [`${met.name} was never sent: a step or an action before it was refused`]
-        : []),
+      ...(neverSent ? [`${met.name} was never sent: a step or an action before it was refused`] : []),
       ...(this.wasRivalIdle ? [IDLE_RIVAL] : []),
     ];
   }
 
-  /** Takes both requests to where they can be sent. False if the tested one cannot be. */
+  /** A payment or a late webhook is not the client's to send, so it counts as sent. */
+  private wasSent(planned: ConcurrentRequest | undefined): boolean {
+    if (planned === undefined) return this.rivalEnded !== undefined;
+    return !isSentByClient(planned) || this.second?.began !== undefined;
+  }
+
+  /** Takes the steps and actions that must come before each of the two requests. Returns false if the tested one cannot be sent. */
   async prepare(): Promise<boolean> {
     const { clients, tested } = this;
     const { planned, isBeforeRequest } = this.points;
     const isOfOtherCustomer = planned?.kind === 'other customer';
     const other = await clients.admit(isOfOtherCustomer);
+    /** If the late webhooks are those of an action that the tested one needs anyway, they are withheld on the way to it. */
     const isLateOnTheWay = planned?.isLate && actionsBefore(tested.effect, this.context.spec).includes(planned.action);
-    if (isLateOnTheWay) return isPossible(clients.reach(clients.first, tested.effect, planned.action));
-    if (!(await clients.reach(clients.first, tested.effect))) return false;
+    if (isLateOnTheWay) return isPossible(clients.takePrerequisites(clients.first, tested.effect, planned.action));
+    if (!(await clients.takePrerequisites(clients.first, tested.effect))) return false;
 
     const customer = isOfOtherCustomer ? other : clients.first;
     if (planned === undefined || planned.kind === 'payment' || customer === undefined || isBeforeRequest) return true;
-    if (planned.kind === 'copy') this.second = tested;
-    else if (planned.kind === 'next' || (await clients.reach(customer, planned.action))) {
-      if (planned.isLate) await clients.takeAhead(customer, planned.action, 'late');
-      else this.second = clients.newAttempt(customer, planned.action);
+    if (planned.kind === 'copy') {
+      this.second = tested;
+      return true;
     }
+    /** A next action needs the tested one, so its prerequisites are taken only when it is sent. */
+    const isReady = planned.kind === 'next' || (await clients.takePrerequisites(customer, planned.action));
+    if (!isReady) return true;
+    if (planned.isLate) await clients.takeAhead(customer, planned.action, 'late');
+    else this.second = clients.newAttempt(customer, planned.action);
     return true;
   }
 
-  /** The fault `time-passes` while the customer waits. A login may expire meanwhile. */
+  /** Injects the fault `time-passes` between two requests. The customers then log in again, since a login may have expired. */
   async letCustomerWait(): Promise<void> {
     const { context, session } = this;
     await context.time?.jump('lets the customer wait', this.longestDelayMs, { afterStep: session.deliveries.tend });
@@ -89,14 +106,17 @@ export class Meeting {
       await context.faults.within(null, () => isPossible(logInAgain(session, orderOf(customer, this.tested.effect))));
   }
 
-  /** Time passes, so what the first customer holds may expire. The concurrent request comes then, before the tested one. */
+  /**
+   * Lets time pass, so that a hold of the first customer may expire. Then it sends the concurrent request, before the tested
+   * one.
+   */
   async sendBeforeIfDue(): Promise<void> {
     const { clients, points } = this;
     const { planned } = points;
     if (planned === undefined || !points.isBeforeRequest || !points.isDue('request', 'together')) return;
     const customer = clients.customers[planned.kind === 'other customer' ? 1 : 0];
     await this.letCustomerWait();
-    if (customer === undefined || !(await isPossible(clients.reach(customer, planned.action)))) return;
+    if (customer === undefined || !(await isPossible(clients.takePrerequisites(customer, planned.action)))) return;
     this.second = clients.newAttempt(customer, planned.action);
     await clients.carryOut(this.second);
   }
@@ -113,7 +133,7 @@ export class Meeting {
     return true;
   }
 
-  /** Returns whether it has sent the tested request, and the concurrent one before the job of the first could begin. */
+  /** Pauses the worker, and sends the tested request and then the rival. Returns false if that is not due, and nothing was sent. */
   async sendWhilePendingIfDue(): Promise<boolean> {
     const { context, session, tested, points } = this;
     if (!points.isDueWhilePending()) return false;
@@ -121,7 +141,7 @@ export class Meeting {
     await context.races.withWorkerPaused(async () => {
       const outcome = await session.sendOnce(tested, 'do');
       if (outcome !== 'ok' && tested.isPending !== true) return;
-      this.goOnToRival();
+      this.endTestedIfThrough();
       this.rivalEnded = this.sendRival()?.catch(() => {});
       await this.rivalEnded;
     });
@@ -133,9 +153,10 @@ export class Meeting {
     const { context, points } = this;
     const { place, label } = arrival;
     if (points.met !== undefined || this.tested.began === undefined) return undefined;
-    /** A run that only learns points offers none to a request that could not be prepared. */
-    if (context.beside !== undefined && this.second === undefined && !points.planned?.isLate) return undefined;
-    /** A retry meets the same rivals as its first try. */
+    /** A run with `beside` only collects the points for that request. If it could not be prepared, it must not get any. */
+    const isUnprepared = this.second === undefined && !points.planned?.isLate;
+    if (context.beside !== undefined && isUnprepared) return undefined;
+    /** A call that comes again after a fault is a retry. It gets no points, since its first try has had the same rivals. */
     if (context.faults.injectedCount > 0 && this.offeredPlaces.has(place)) return undefined;
     this.offeredPlaces.add(place);
     if (!points.isDue(place, 'rival', label)) return undefined;
@@ -146,6 +167,7 @@ export class Meeting {
   /** After the tested action: finishes a concurrent request that was sent, or sends the one that is to follow. */
   async finishOrFollow(): Promise<void> {
     const { clients, points, second, tested } = this;
+    /** A copy shares the tested attempt, which has begun in any case. So only `met` shows that the copy was sent. */
     const wasSent = second?.began !== undefined && (second !== tested || points.met !== undefined);
     if (wasSent) return clients.carryOut(second);
     if (!points.isDue('answer', 'followed')) return;
@@ -161,7 +183,10 @@ export class Meeting {
     return planned !== undefined && this.points.isRepeat(planned) ? retryWindowOf(this.context.spec) : Infinity;
   }
 
-  /** A job may read past an open transaction, so at a statement time passes both before and after the rival. */
+  /**
+   * Lets time pass while the call is held, and then runs the rival. At an SQL statement, time passes after the rival too, since
+   * a job may read past the open transaction.
+   */
   private async runRivalAfterDelay(arrival: Arrival): Promise<void> {
     const { place, label, isGone } = arrival;
     const { time, spec } = this.context;
@@ -176,7 +201,7 @@ export class Meeting {
   /** Runs the rival to its end, or until it seems to wait for the call that is held. */
   private async runRival({ label: heldLabel, worker }: Arrival): Promise<void> {
     const { context, clients } = this;
-    this.goOnToRival();
+    this.endTestedIfThrough();
     const sent = this.sendRival();
     if (sent === undefined) return;
     this.rivalEnded = sent.catch(() => {});
@@ -185,13 +210,18 @@ export class Meeting {
     /** The rival may have queued a job of its own. */
     if (isOver && worker !== undefined) await context.races.letOtherConsumersGoOn();
     clients.acting = isOver ? [clients.first] : clients.customers;
+    /** With a database, a rival that neither ends nor sends a statement was kept waiting inside the program. */
     const hasCalled = callsIn(context.events.slice(firstEvent)).some(({ from }) => from === PROGRAM);
     this.wasRivalIdle = !isOver && !hasCalled && context.database !== undefined;
     if (!isOver) context.log.note(CLIENT, `lets ${heldLabel} go on, since the second request waits`);
   }
 
-  /** A client that sends the next action, or cancels a pending one, is through with the tested action. */
-  private goOnToRival(): void {
+  /**
+   * Called just before the rival is sent. If the tested action has succeeded already, or the rival is the next action or
+   * cancels the pending job, the client is through with the tested action. The history then has the two in sequence, and not as
+   * overlapping.
+   */
+  private endTestedIfThrough(): void {
     const { tested } = this;
     const { planned } = this.points;
     const cancelsJob =
@@ -200,7 +230,7 @@ export class Meeting {
     if (tested.outcomes.do === 'ok' || tested.isLeft) tested.ended ??= preciseTime();
   }
 
-  /** Undefined if it cannot be sent. */
+  /** Returns a promise of the rival's response; undefined if the rival cannot be sent. */
   private sendRival(): Promise<unknown> | undefined {
     const { session, clients, second } = this;
     const { deliveries } = session;
@@ -216,7 +246,10 @@ export class Meeting {
     }
     if (second === undefined) return undefined;
     const send = () => (clients.begin(second) ? session.sendOnce(second, 'do') : undefined);
-    /** The steps of a next action may need what the held call is about to write. Then it cannot be sent yet, which is no fault. */
-    return planned?.kind === 'next' ? clients.reach(second.customer, second.effect).then(send) : send();
+    /**
+     * The steps of a next action may need what the held call is about to write. Then it is not sent, and the program is not
+     * blamed.
+     */
+    return planned?.kind === 'next' ? clients.takePrerequisites(second.customer, second.effect).then(send) : send();
   }
 }

@@ -1,26 +1,40 @@
-/** What is new in every run: the values of placeholders, and a text without them. */
+/**
+ * Orders, folders, ports and database names are new in every run. `valueIn` gives their values for the file's placeholders.
+ * `scrubbedIn` does the reverse, and takes them out of a text, so that reports and fault points read the same in every run.
+ */
 import { type Spec, variableOf } from '../file/spec.ts';
 import { urlOf } from '../sandbox/environment.ts';
 import type { Deployment } from './deployment.ts';
 
-interface Named {
+interface RunNames {
   readonly spec: Spec;
   readonly deployment: Deployment;
+  /** The folder of the effects file. */
   readonly here: string;
   readonly order: string;
+  /** The random part of the run's names and ids. */
   readonly nonce: string;
 }
 
-export function valueIn({ spec, deployment: { stores, site, dir }, here, order }: Named, name: string): unknown {
+/**
+ * `name` is a placeholder without its braces, such as `order`, `database.url` or `bank.url`. Undefined if the run has no such
+ * value.
+ */
+export function valueIn({ spec, deployment: { stores, site, dir }, here, order }: RunNames, name: string): unknown {
   const store = stores.find(({ member }) => name.startsWith(`${member}.`));
   if (store !== undefined) return store.value(name);
-  if (name.endsWith('.url') && site.ports.has(name.slice(0, -4))) return urlOf(site, name.slice(0, -4));
+  const service = name.endsWith('.url') ? name.slice(0, -'.url'.length) : undefined;
+  if (service !== undefined && site.ports.has(service)) return urlOf(site, service);
   if (name === 'schedule' && spec.version > 1) return order;
-  if (name.startsWith('env.') && spec.version > 1) return variableOf(spec, name.slice(4));
+  if (name.startsWith('env.') && spec.version > 1) return variableOf(spec, name.slice('env.'.length));
   return new Map<string, unknown>(Object.entries({ order, dir, here, port: site.programPort })).get(name);
 }
 
-export const scrubbedIn = ({ deployment, nonce }: Named, text: string): string =>
+/**
+ * With the nonce `3fa9c01b7e`, the order `order-3fa9c01b7ea` becomes `order-1a`, and the id `charge_3fa9c01b7e_1` becomes
+ * `charge_1`. The nonce is also removed from ids in capitals, such as those of the PayPal preset.
+ */
+export const scrubbedIn = ({ deployment, nonce }: RunNames, text: string): string =>
   text
     .replaceAll(deployment.dir, '{dir}')
     .replace(/finality_[\da-f]{20}_\d+/g, '{database.name}')

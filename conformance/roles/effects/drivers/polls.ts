@@ -1,6 +1,10 @@
 /**
- * Finds what the program repeats by itself while it is idle. How often a poller runs depends on the machine, so no schedule
- * could name one of its calls, and they get no faults.
+ * Finds what the program sends by itself, whatever the client does. How often such a call comes depends on the speed of the
+ * machine. So no schedule could name one of them, and they get no faults. There are two kinds:
+ * - A *poll* is a call or a transaction that comes more than once while no request is open.
+ * - The worker's *routine* is all that it sends after its start, before any job exists.
+ *
+ * Every transaction ends with the same COMMIT, so it is known by a *fingerprint*, which is a digest of its statements.
  */
 import type { CallEvent } from '../history/events.ts';
 import { placeOfStatement } from '../history/points.ts';
@@ -9,7 +13,7 @@ import { placeOfStatement } from '../history/points.ts';
 class Repeats {
   private readonly counts = new Map<string, number>();
 
-  /** While the clock jumps, a one-off timer may fire twice, so only a name that has come before is counted then. */
+  /** While the clock jumps, even a one-off timer may fire twice. So a name counts then only if it has also come before the jump. */
   count(name: string, isClockJumping: boolean): void {
     if (isClockJumping && !this.counts.has(name)) return;
     this.counts.set(name, (this.counts.get(name) ?? 0) + 1);
@@ -35,7 +39,10 @@ export class Polls {
   private readonly knownTransactions: readonly string[];
   private readonly conditions: Conditions;
 
-  /** `knownTransactions` has the fingerprints of the polling transactions that an earlier run has found. `routine` is the deployment's. */
+  /**
+   * `knownTransactions` has the fingerprints of the polls that an earlier run has found. `routine` belongs to the deployment,
+   * and outlives this run.
+   */
   constructor(knownTransactions: readonly string[], routine: Set<string>, conditions: Conditions) {
     this.routine = routine;
     this.knownTransactions = knownTransactions;
@@ -45,9 +52,11 @@ export class Polls {
   /** Whether the idle program has repeated the call at this place, such as `sql(select …)`. */
   readonly isPolled = (place: string): boolean => this.calls.repeated.includes(place);
 
+  /** Whether a recorded call is a polling statement, or a part of the worker's routine. */
   readonly isPoll = ({ isStatement, isRoutine, to, label }: CallEvent): boolean =>
     isRoutine === true || (isStatement === true && this.isPolled(placeOfStatement(to, label)));
 
+  /** The fingerprints of all polls that are known by now, for later runs. */
   get pollingTransactions(): readonly string[] {
     return [...new Set([...this.knownTransactions, ...this.transactions.repeated])];
   }
@@ -78,7 +87,10 @@ export class Polls {
     if (this.conditions.isIdle()) this.transactions.count(fingerprint, this.conditions.isClockJumping());
   }
 
-  /** The commit of such a transaction is no fault point, so it does not shift the numbers of the other commits. */
+  /**
+   * Whether an earlier run has found this transaction to be a poll. Its commit is then no fault point, and does not shift the
+   * numbers of other commits.
+   */
   isKnownPoll(fingerprint: string): boolean {
     return this.knownTransactions.includes(fingerprint);
   }

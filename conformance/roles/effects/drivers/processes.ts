@@ -1,4 +1,7 @@
-/** Starts and kills the commands of one run: the program under test, and the helpers that the file names. */
+/**
+ * Starts and kills the commands of one run. The *target* is the program under test, which kills hit: the server, or the script.
+ * A *helper* is a command of the file that is not under test, such as `setup`, `recover` or a `list`.
+ */
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { Values } from '../../../../io/values.ts';
 import { type Handlers, Program } from '../sandbox/program.ts';
@@ -7,7 +10,10 @@ import { launchOf, type Setting, type Variables } from './launch.ts';
 import type { Watchdog } from './watchdog.ts';
 
 export class Processes {
-  /** Counts the starts of the program under test, and the restarts of its worker. A process that an earlier run has left counts as the first. */
+  /**
+   * Counts the starts of the program under test, and the restarts of its worker. A process that an earlier run has left counts
+   * as the first.
+   */
   incarnation: number;
   private readonly setting: Setting;
   private readonly log: EventLog;
@@ -22,7 +28,7 @@ export class Processes {
     this.incarnation = setting.deployment.target === undefined ? 0 : 1;
   }
 
-  /** Starts the program that kills hit, or starts it again. */
+  /** Starts the target, or starts it again. `linger` is awaited if it exits and leaves child processes running. */
   startTarget(command: string, variables: Variables = {}, linger?: Handlers['linger']): Program {
     const { deployment, spec, values } = this.setting;
     this.incarnation++;
@@ -33,6 +39,7 @@ export class Processes {
     return deployment.target;
   }
 
+  /** Starts any command on the program's machine, so that a power cut hits it too. */
   start(command: string, variables: Variables, values: Values, linger?: Handlers['linger']): Program {
     const { machine } = this.setting.deployment;
     const program = this.launch(launchOf(this.setting, command, variables, values), {
@@ -61,7 +68,7 @@ export class Processes {
     return program;
   }
 
-  /** Runs a command of the file that is not under test, and returns what it prints. It must succeed. */
+  /** Runs a helper, which must succeed within `timesTheLimit` times `limits.runMs`. Returns what it prints. */
   async runHelper(name: string, command: string, values = this.setting.values, timesTheLimit = 1): Promise<string> {
     this.watchdog.watch(`"${name}"`, false, timesTheLimit);
     const program = this.start(command, {}, values);
@@ -71,7 +78,7 @@ export class Processes {
     return program.process.output.stdout;
   }
 
-  /** Kills the program under test, with the actions that are commands. */
+  /** Kills the target, and every running action that is a command. */
   async kill(): Promise<void> {
     const { target, commands } = this.setting.deployment;
     const isRunning = target !== undefined && !target.isKilled && target.exit === undefined;

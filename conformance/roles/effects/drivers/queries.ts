@@ -1,4 +1,7 @@
-/** The requests and commands that are not under test: the steps of `given`, and the queries for lists, books and invariants. */
+/**
+ * Sends the requests and commands that are not under test. They are of two kinds: a *step* of `given`, such as a login, prepares a
+ * customer (`take`), and a *query* reads a list, a book or an invariant (`read`). Neither becomes an event of the history.
+ */
 
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { jsonIn, placeholdersIn, type Values } from '../../../../io/values.ts';
@@ -7,12 +10,21 @@ import { placeOf } from '../file/lookups.ts';
 import { isLocal, type Route, routeOf, routeText } from '../file/spec.ts';
 import { outcomeOfStatus } from '../history/events.ts';
 import type { RecordReading } from '../history/history.ts';
+import type { SightedValue, Sighting } from '../history/records.ts';
 import { type Answer, httpClient } from './client.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
 import { type Listed, listed } from './items.ts';
 import { answerText, meaningOf } from './response-meanings.ts';
 import type { RunContext } from './run-context.ts';
 import type { Session } from './session.ts';
+
+/** The statuses with which a server turns away a client that is not logged in. */
+const LOGGED_OUT = [302, 303, 401, 403];
+/** The file does not mark its login, so that step is recognized by its path. */
+const LOGIN = /log.?in|sign.?in/i;
+/** Once the server has turned a query away, further steps are taken for a login. */
+const POSSIBLE_LOGIN = /log.?in|sign.?in|auth(ent|\b)|token|session/i;
+const REGISTRATION = /regist|sign.?up/i;
 
 /** A step of `given` has failed. */
 export class Unprepared extends CouldNotRun {
@@ -25,7 +37,7 @@ export class Unprepared extends CouldNotRun {
   }
 }
 
-/** False if the work says so, or if a step of `given` fails during it. */
+/** Waits for work that takes steps of `given`. Returns false if one of them fails, or if the work itself returns false. */
 export async function isPossible(work: Promise<unknown>): Promise<boolean> {
   try {
     return (await work) !== false;
@@ -40,24 +52,33 @@ export async function readRecord(session: Session, order: ClientOrder): Promise<
   const { effect, customer, ids } = order;
   const list = routeOf(effect, 'list');
   if (list === undefined) return undefined;
-  if (customer === undefined ? needsId(list) && ids.length === 0 : !session.requests.canSend(order)) return undefined;
+  const lacksValue = customer === undefined ? needsId(list) && ids.length === 0 : !session.requests.canSend(order);
+  if (lacksValue) return undefined;
   const { values } = session.requests.message(order, 'list');
-  /** What a customer asks for with a value or a cookie of its own is all about its order. */
-  const isOwn =
-    customer !== undefined &&
-    ((list.call !== undefined && customer.cookie !== undefined) ||
-      placeholdersIn(JSON.stringify([list, list.call && session.server.headers])).some((name) => customer.has(name)));
+  /** An empty `where` selects every item. */
+  const selection = isAboutOwnOrder(session, order, list) ? { where: {}, ...list } : list;
   const answer = await read(session, order);
-  const found = listed(effect, isOwn ? { where: {}, ...list } : list, answer, values, session.context.lookups);
+  const found = listed(effect, selection, answer, values, session.context.lookups);
   return { ...found, effect: effect.name, order: order.name };
 }
 
+/**
+ * If a query carries the customer's cookie, or a value that the customer has kept, its whole response is about that customer's
+ * order.
+ */
+function isAboutOwnOrder({ server }: Session, { customer }: ClientOrder, list: Route): boolean {
+  if (customer === undefined) return false;
+  const sendsCookie = list.call !== undefined && customer.cookie !== undefined;
+  const placeholders = placeholdersIn(JSON.stringify([list, list.call && server.headers]));
+  return sendsCookie || placeholders.some((name) => customer.has(name));
+}
+
 /** What the list has for each of the orders that it can be asked about. */
-export async function sightOf(session: Session, orders: readonly ClientOrder[]): Promise<ReadonlyMap<string, string>> {
-  const values = new Map<string, string>();
+export async function sightOf(session: Session, orders: readonly ClientOrder[]): Promise<Sighting['values']> {
+  const values = new Map<string, SightedValue>();
   for (const order of orders) {
     const found = await readRecord(session, order);
-    if (found !== undefined) values.set(order.name, found.gist);
+    if (found !== undefined) values.set(order.name, found.summary);
   }
   return values;
 }
@@ -77,7 +98,7 @@ export async function askLocally(
   return { text, json: jsonIn(text) };
 }
 
-/** The answer to the one request or command of a step or a query. Nothing is recorded of it. */
+/** Sends a step (`do`) or a query (`list`). The log may note when that happened, as an aside, but gets no event. */
 async function ask(session: Session, order: ClientOrder, verb: 'do' | 'list'): Promise<Answer> {
   const { context } = session;
   const message = session.requests.message(order, verb);
@@ -86,11 +107,10 @@ async function ask(session: Session, order: ClientOrder, verb: 'do' | 'list'): P
   if (isLocal(message.route)) {
     const asked = askLocally(context, place?.join('/') ?? 'list', message.route, message.values);
     const isCommand = message.route.run !== undefined;
-    return {
-      status: 200,
-      ...(await (isCommand ? context.log.aside(verb === 'do' ? 'given' : 'query', asked) : asked)),
-    };
+    const output = await (isCommand ? context.log.aside(verb === 'do' ? 'given' : 'query', asked) : asked);
+    return { status: 200, ...output };
   }
+  /** A step with `at` goes to that provider, and not to the program. */
   const client = at === undefined ? session.client : httpClient(context, { port: context.site.ports.get(at) });
   context.watchdog.watch(`the request ${routeText(message.route)}`);
   const answer = context.until((await client.prepare(message))().answer);
@@ -105,7 +125,8 @@ export async function take(session: Session, order: ClientOrder): Promise<Answer
   const reply = { ...answer, status: answer.status ?? 500 };
   const isOfProgram = effect.at === undefined && !isLocal(route);
   const meaning = meaningOf(reply, isOfProgram ? session.responses.meaningsOf(route) : [route], values);
-  const isDone = meaning === 'done' || (meaning === undefined && route.done === undefined && reply.status < 400);
+  const doesStatusDecide = meaning === undefined && route.done === undefined;
+  const isDone = meaning === 'done' || (doesStatusDecide && reply.status < 400);
   const how = answer.status === null ? 'got no reply' : `was answered ${answerText(reply)}`;
   if (!isDone) throw new Unprepared(placeOf(session.context.spec, effect.place ?? []), how);
   if (isOfProgram) customer?.takeCookies(answer);
@@ -113,28 +134,27 @@ export async function take(session: Session, order: ClientOrder): Promise<Answer
   return answer;
 }
 
-/** A login may expire while time passes. */
-export async function logInAgain(session: Session, order: ClientOrder, words = /log.?in|sign.?in/i): Promise<void> {
+/** Takes the steps of `given` again that look like a login, since a login may expire while time passes. */
+export async function logInAgain(session: Session, order: ClientOrder, loginPattern = LOGIN): Promise<void> {
   for (const step of session.context.spec.given) {
     const text = step.routes.map(({ path, graphql = '' }) => `${path} ${graphql}`).join();
-    if (words.test(text) && !/regist|sign.?up/i.test(text) && step.at === undefined)
-      await take(session, {
-        ...order,
-        effect: step,
-        ...(step.once && order.customer?.staff && { customer: order.customer.staff }),
-        keyName: `${step.name}-again`,
-      });
+    const isLogin = loginPattern.test(text) && !REGISTRATION.test(text) && step.at === undefined;
+    if (!isLogin) continue;
+    /** A step with `once` was taken by the staff, and not by this customer. */
+    const staff = step.once ? order.customer?.staff : undefined;
+    await take(session, { ...order, effect: step, ...(staff && { customer: staff }), keyName: `${step.name}-again` });
   }
 }
 
-/** The answer to a query. To the `list` of an order, a 404 says that it has nothing. */
+/** Sends a query, and returns its response. A 404 means that the order has no items, but for an invariant it is an error. */
 export async function read(session: Session, order: ClientOrder): Promise<Pick<Answer, 'text' | 'json'>> {
   const list = session.requests.message(order, 'list').route;
   const first = await ask(session, order, 'list');
-  const isLoggedOut = session.context.time !== undefined && [302, 303, 401, 403].includes(first.status ?? 0);
-  if (isLoggedOut) await logInAgain(session, order, /log.?in|sign.?in|auth(ent|\b)|token|session/i);
+  const isLoggedOut = session.context.time !== undefined && LOGGED_OUT.includes(first.status ?? 0);
+  if (isLoggedOut) await logInAgain(session, order, POSSIBLE_LOGIN);
   const { status, text, json } = isLoggedOut ? await ask(session, order, 'list') : first;
-  if (status === 404 && order.effect.place?.[0] !== 'always') return { text: '', json: undefined };
+  const isInvariant = order.effect.place?.[0] === 'always';
+  if (status === 404 && !isInvariant) return { text: '', json: undefined };
   if (status === null || outcomeOfStatus(status) !== 'ok')
     throw new CouldNotRun(
       'target',

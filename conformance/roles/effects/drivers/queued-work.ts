@@ -1,4 +1,13 @@
-/** Waits for the file's worker: until it is ready, until it has had its turn, and until it has done what was promised. */
+/**
+ * Decides how long to wait for the file's worker. The harness knows no queue library, so it cannot ask whether jobs are left. It
+ * only sees the worker's calls, whether its processes use the processor, and whether the checker still misses an effect.
+ *
+ * There are three waits: until the worker is ready (`startWorker`), while a call is held for a race (`letWorkerGoOn`), and until
+ * it has done what was promised (`finish`). docs/workers.md gives their lengths. Three terms are used here:
+ * - The worker's *routine* is what it sends without a job, such as polls and heartbeats.
+ * - A *turn* is the time in which a worker that polls has surely looked at its queue. It is 0 for one that the queue wakes.
+ * - *Progress* is a fault, a change at a provider, a request, or the end of a race. `finish` counts its time from the latest one.
+ */
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { faultNamed } from '../../../search/faults.ts';
 import { check, mayResolveLater, type Violation } from '../check/check.ts';
@@ -30,14 +39,14 @@ const LOOK_MS = 25;
 const PROMPT_MS = 100;
 /** Times `limits.settleMs`: how long a worker has for the retry of a call whose outcome it does not know. */
 const RETRY_SETTLES = 4;
+/** During an outage, each pause of a worker may be so many times as long as the one before. */
 const BACKOFF_GROWTH = 4;
-/** Times the interval of its polls: a worker has surely looked at its queue by then. */
-const TURN = 1.25;
+/** A turn is a little longer than the interval of the worker's polls. */
+const POLLS_PER_TURN = 1.25;
 
 /** Gives all that the driver has recorded, with a fresh reading of the program's records as its last snapshot. */
 export type ReadHistory = () => Promise<ClientHistory>;
 
-/** After such an event the worker has its whole time again. */
 const isProgress = (event: Event): boolean =>
   isFault(event) || changesIn(event).length > 0 || (event.type === 'call' && event.to === PROGRAM);
 
@@ -48,15 +57,18 @@ const mayBeUnfinished = (violation: Violation): boolean =>
 
 export class QueuedWork {
   private readonly context: Host;
-  /** On the program's clock, as all times here. */
+  /** When the worker first went idle. All times here are on the program's clock. */
   private readyAt: number | undefined;
+  /** When `finish` was first called, so a job had been queued by then. */
   private firstWaitAt: number | undefined;
   /** The calls of the worker that are not its routine, each with the number of events before it came. */
   private readonly arrivals: { readonly label: string; readonly at: number; readonly eventCount: number }[] = [];
+  /** The kinds of those calls, and when a new kind last came. */
   private readonly visitedPlaces = new Set<string>();
   private latestNewPlaceAt = -Infinity;
-  /** How many times the harness has begun, and has ceased, to let the worker go on beside a held call. */
+  /** How many waits of `letWorkerGoOn` have begun and ended. A call is held during each. */
   private readonly holds = { begun: 0, ended: 0 };
+  /** The progress that was noted last: how much there had been in all, when it was noted, and how long after the note before. */
   private progress = { count: -1, at: 0, gapMs: 0 };
 
   constructor(context: Host) {
@@ -64,17 +76,28 @@ export class QueuedWork {
   }
 
   /**
-   * How long the worker may take to notice a job, as far as this run has shown that. It is 0 if it begins at once. The worker went
-   * to sleep when it was ready, so if it is slow to begin its first job, it has slept for one interval of its polls.
+   * Estimates the interval of the worker's polls. It is 0 if the worker began its first job at once. Otherwise the worker has slept
+   * from the moment when it was ready until that job, and this is taken for one interval.
    */
   get pollMs(): number {
-    const { readyAt, firstWaitAt, arrivals, context } = this;
-    const firstCall = firstJobCallIn(context.events);
-    const index = firstCall === undefined ? -1 : context.events.indexOf(firstCall);
-    const ofFirstCall = arrivals.findLast(({ label, eventCount }) => label === firstCall?.label && eventCount <= index);
-    const begunAt = (ofFirstCall ?? arrivals[0])?.at;
-    if (readyAt === undefined || firstWaitAt === undefined || begunAt === undefined) return 0;
-    return begunAt - firstWaitAt > PROMPT_MS ? begunAt - readyAt : 0;
+    const { readyAt, firstWaitAt, firstJobAt } = this;
+    if (readyAt === undefined || firstWaitAt === undefined || firstJobAt === undefined) return 0;
+    const wasPrompt = firstJobAt - firstWaitAt <= PROMPT_MS;
+    return wasPrompt ? 0 : firstJobAt - readyAt;
+  }
+
+  /**
+   * When the first call of the first job arrived. Its event does not tell, since the call may have been held before it was
+   * recorded.
+   */
+  private get firstJobAt(): number | undefined {
+    const { events } = this.context;
+    const firstCall = firstJobCallIn(events);
+    const index = firstCall === undefined ? -1 : events.indexOf(firstCall);
+    const itsArrival = this.arrivals.findLast(
+      ({ label, eventCount }) => label === firstCall?.label && eventCount <= index,
+    );
+    return (itsArrival ?? this.arrivals[0])?.at;
   }
 
   /** Told of each call of the worker that is not its routine. */
@@ -91,6 +114,7 @@ export class QueuedWork {
     const { workers, polls, deployment, spec, watchdog } = context;
     if (!workers.ensureRunning()) return;
     watchdog.watch('the start of the worker', false, 2);
+    /** Without a database or Redis, the harness sees no statements, so there is hardly a routine to learn. */
     const quietMs = deployment.stores.length > 0 ? spec.limits.settleMs : 2 * LOOK_MS;
     await polls.learningRoutine(() => this.awaitAsleep(quietMs, () => deployment.routine.size));
     this.readyAt = context.now() - quietMs;
@@ -105,16 +129,24 @@ export class QueuedWork {
   private async awaitTurn(): Promise<void> {
     const { context } = this;
     const { time, events, spec } = context;
-    const [firstEvent, held] = [events.length, time?.keeper.held];
+    const firstEvent = events.length;
+    const heldCalls = time?.keeper.held;
     const jobCalls = () => callsIn(events.slice(firstEvent)).filter(isJobCall);
     const kindsOfCalls = () => new Set(jobCalls().map(({ label }) => label)).size;
     const hasBegunJob = () => firstJobCallIn(events, firstEvent) !== undefined;
+    /** The held call must not be taken for a hang of the program. */
     context.disturbed(this.turnMs + spec.limits.runMs);
+
+    /** First the worker gets one turn to notice the job. */
     if (time === undefined) await this.awaitAsleep(Math.max(this.turnMs, 1), kindsOfCalls, hasBegunJob);
-    else await time.keeper.wait(this.turnMs, held);
-    for (let known = -1; known < kindsOfCalls() && !context.signal.aborted; ) {
-      known = kindsOfCalls();
-      await (time?.keeper.wait(spec.limits.settleMs, held) ?? this.awaitAsleep(spec.limits.settleMs, kindsOfCalls));
+    else await time.keeper.wait(this.turnMs, heldCalls);
+
+    /** Then it may work until a whole wait brings no new kind of call. */
+    let kindsBeforeWait = -1;
+    while (kindsBeforeWait < kindsOfCalls() && !context.signal.aborted) {
+      kindsBeforeWait = kindsOfCalls();
+      await (time?.keeper.wait(spec.limits.settleMs, heldCalls) ??
+        this.awaitAsleep(spec.limits.settleMs, kindsOfCalls));
     }
   }
 
@@ -127,51 +159,68 @@ export class QueuedWork {
     if (context.spec.worker === undefined) return;
     this.firstWaitAt ??= context.now();
     await context.inBackground(async () => {
-      for (let isFirst = true; ; isFirst = false) {
-        if (!isFirst || this.hasProgressed()) await this.awaitIdle(afterWait);
-        this.hasProgressed();
+      /** If nothing has happened since an earlier call of `finish`, the program is still idle, and the first wait is skipped. */
+      let mustWait = this.noteProgress();
+      for (;;) {
+        if (mustWait) await this.awaitIdle(afterWait);
+        mustWait = true;
+        this.noteProgress();
         const waitedMs = context.now() - this.progress.at;
         const isBehind = await this.isBehind(read);
         const isCallHeld = this.holds.begun > this.holds.ended;
-        if (isCallHeld || this.hasProgressed(false) || (isBehind && this.mayPollForNextStep)) continue;
-        if (waitedMs >= (isBehind ? this.patienceMs : this.graceMs)) return isBehind ? this.noteWait() : undefined;
+        const mayStillWork = isCallHeld || this.hasUnnotedProgress || (isBehind && this.mayPollForNextStep);
+        if (mayStillWork) continue;
+        const allowedMs = isBehind ? this.msForMissingWork : this.msForDuplicateWork;
+        if (waitedMs < allowedMs) continue;
+        if (isBehind) this.noteWait();
+        return;
       }
     });
   }
 
-  /** The time in which a worker that polls looks at its queue at least once. */
+  /** One turn, by the interval that the run without faults has measured. */
   private get turnMs(): number {
-    return TURN * (this.context.root?.pollMs ?? 0);
+    return POLLS_PER_TURN * (this.context.root?.pollMs ?? 0);
   }
 
   /** A job may queue another one. So after each new kind of call, a worker that polls gets one more turn. */
   private get mayPollForNextStep(): boolean {
     const { context } = this;
-    const turnMs = context.isFaultless ? TURN * this.pollMs : this.turnMs;
+    const turnMs = context.isFaultless ? POLLS_PER_TURN * this.pollMs : this.turnMs;
     return context.now() - this.latestNewPlaceAt < turnMs;
   }
 
-  /** The run without faults must find out how slow the worker is, so it waits longer, unless the file says how long. */
-  private get patienceMs(): number {
+  /** How long to wait after the latest progress, while an effect is missing. */
+  private get msForMissingWork(): number {
     const { spec, isFaultless, time, isHurried } = this.context;
     const { repairMs, runMs } = spec.limits;
-    if (!isFaultless || isHurried || this.hasBegunJob) return repairMs + this.turnMs + this.nextBackoffMs;
+    const isMeasuringWorker = isFaultless && !isHurried && !this.hasBegunJob;
+    if (!isMeasuringWorker) return repairMs + this.turnMs + this.nextBackoffMs;
+    /** The run without faults must find out how rarely the worker polls. So it waits longer, unless the file says how long. */
     if (time !== undefined) return jobsOf(spec).length > 0 ? repairMs : Math.max(repairMs, time.length);
     return spec.written?.limits?.repairMs ?? Math.max(repairMs, runMs);
   }
 
-  /** Although nothing is missing, a job may come again after a fault, and do its work twice. */
-  private get graceMs(): number {
+  /**
+   * How long to wait after the latest progress, although nothing is missing. After a fault, a job may come again and do its
+   * work twice.
+   */
+  private get msForDuplicateWork(): number {
     const { faults, spec, schedule } = this.context;
-    if (faults.injectedCount < Math.min(1, schedule.length)) return this.turnMs;
+    const isFaultStillToCome = schedule.length > 0 && faults.injectedCount === 0;
+    if (isFaultStillToCome) return this.turnMs;
     const last = this.lastProviderCall;
-    if (last !== undefined && isInOutage(last)) return this.patienceMs;
-    if (this.mayComeBackLate) return this.patienceMs;
+    if (last !== undefined && isInOutage(last)) return this.msForMissingWork;
+    if (this.mayComeBackLate) return this.msForMissingWork;
     const mayRetry = last !== undefined && isUnclear(last);
-    return Math.min(this.patienceMs, this.turnMs + (mayRetry ? RETRY_SETTLES * spec.limits.settleMs : 0));
+    const retryMs = mayRetry ? RETRY_SETTLES * spec.limits.settleMs : 0;
+    return Math.min(this.msForMissingWork, this.turnMs + retryMs);
   }
 
-  /** The file says how long a lease or a backoff may be, and no provider has responded to the worker since the last fault. */
+  /**
+   * Whether a job may return after its lease or backoff. That is waited for only if the file gives its length as `limits.repairMs`,
+   * and the worker has had no clear response from a provider since the last fault.
+   */
   private get mayComeBackLate(): boolean {
     const { spec, time, events } = this.context;
     if (time !== undefined || spec.written?.limits?.repairMs === undefined || !hasFaultAtWorker(events)) return false;
@@ -180,7 +229,7 @@ export class QueuedWork {
     return isUnclear(last) || events.indexOf(last) < events.findLastIndex(isFault);
   }
 
-  /** During an outage, each pause of a worker may be several times as long as the one before. */
+  /** How long the worker may pause before its next try, if it is in an outage. */
   private get nextBackoffMs(): number {
     const last = this.lastProviderCall;
     return last !== undefined && isInOutage(last) ? BACKOFF_GROWTH * this.progress.gapMs : 0;
@@ -194,60 +243,79 @@ export class QueuedWork {
     return firstJobCallIn(this.context.events) !== undefined;
   }
 
-  /** Whether something has happened since the last time that was noted. The end of a hold counts too. */
-  private hasProgressed(isNoted = true): boolean {
-    const count = this.context.events.filter(isProgress).length + this.holds.ended;
-    const hasProgressed = count !== this.progress.count;
-    const now = this.context.now();
-    if (hasProgressed && isNoted)
-      this.progress = { count, at: now, gapMs: this.progress.count < 0 ? 0 : now - this.progress.at };
-    return hasProgressed;
+  private get progressCount(): number {
+    return this.context.events.filter(isProgress).length + this.holds.ended;
   }
 
-  /** Under a clock the waits grow, so that a worker that polls once an hour is soon reached. */
+  private get hasUnnotedProgress(): boolean {
+    return this.progressCount !== this.progress.count;
+  }
+
+  /** Starts the worker's time anew if there has been progress, and returns whether there has. The first call always does so. */
+  private noteProgress(): boolean {
+    if (!this.hasUnnotedProgress) return false;
+    const now = this.context.now();
+    const isFirstNote = this.progress.count < 0;
+    this.progress = { count: this.progressCount, at: now, gapMs: isFirstNote ? 0 : now - this.progress.at };
+    return true;
+  }
+
+  /** Waits until the program is quiet. Under a clock the waits grow, so that a worker that polls once an hour is soon reached. */
   private async awaitIdle(afterWait: () => Promise<unknown>): Promise<void> {
     const { context } = this;
     const waitedMs = context.now() - this.progress.at;
     await awaitQuiet(context, context.time === undefined ? 0 : waitedMs / 2);
-    if (context.time === undefined && (await this.awaitAsleep(LOOK_MS, () => 0))) await awaitQuiet(context);
+    if (context.time === undefined) {
+      /** A worker that makes no call may still be computing, and may make calls afterwards. */
+      const hasComputed = await this.awaitAsleep(LOOK_MS, () => 0);
+      if (hasComputed) await awaitQuiet(context);
+    }
     await afterWait();
   }
 
-  /** Waits until the worker has not computed, and `count` has not changed, for so long. Returns whether it has computed for a while. */
-  private async awaitAsleep(quietMs: number, count: () => number, isOver = () => false): Promise<boolean> {
+  /**
+   * Waits until, for `quietMs` on end, the worker has not used the processor and `activity` has returned the same number. The wait
+   * also ends if `isOver`, or after `limits.runMs` more. Returns whether the worker has computed meanwhile.
+   */
+  private async awaitAsleep(quietMs: number, activity: () => number, isOver = () => false): Promise<boolean> {
     const { workers, pause, watchdog, spec } = this.context;
-    let [known, asleepMs, busyLooks, hasComputed] = [count(), 0, 0, false];
-    for (
-      let waitedMs = 0;
-      asleepMs < quietMs && waitedMs < spec.limits.runMs + quietMs && !isOver();
-      waitedMs += LOOK_MS
-    ) {
+    const mostMs = spec.limits.runMs + quietMs;
+    let lastActivity = activity();
+    let asleepMs = 0;
+    let busyLooksInRow = 0;
+    let hasComputed = false;
+    for (let waitedMs = 0; asleepMs < quietMs && waitedMs < mostMs && !isOver(); waitedMs += LOOK_MS) {
       await pause(LOOK_MS);
       watchdog.throwIfHalted();
+      busyLooksInRow = workers.isBusy ? busyLooksInRow + 1 : 0;
       /** A worker that polls often is caught at it now and then, so only two such looks in a row count. */
-      busyLooks = workers.isBusy ? busyLooks + 1 : 0;
-      if (busyLooks > 1 || count() !== known) asleepMs = 0;
-      else if (busyLooks === 0) asleepMs += LOOK_MS;
-      hasComputed ||= busyLooks > 1;
-      known = count();
+      const isComputing = busyLooksInRow > 1;
+      if (isComputing || activity() !== lastActivity) asleepMs = 0;
+      else if (busyLooksInRow === 0) asleepMs += LOOK_MS;
+      hasComputed ||= isComputing;
+      lastActivity = activity();
     }
     return hasComputed;
   }
 
-  /** Whether the checker would miss something if the run ended here. A query may fail until the job has made what it reads. */
+  /** Whether the checker would find a violation, if the run ended here, that the worker can still repair. */
   private async isBehind(read: ReadHistory): Promise<boolean> {
     const { spec, faults, log } = this.context;
     try {
       const recorded = await log.aside('query', faults.duringQuery(read));
       const { violations, consequences } = check(spec, this.context.history(recorded));
       const all = [...violations, ...consequences];
-      return all.some(mayBeUnfinished) && !all.some(({ rule }) => rule === 'EFFECT-WORKS');
+      /** A program that fails even without faults has promised nothing to wait for. */
+      const hasFailedOutright = all.some(({ rule }) => rule === 'EFFECT-WORKS');
+      return all.some(mayBeUnfinished) && !hasFailedOutright;
     } catch (error) {
+      /** A query may fail until the job has made what it reads, such as a table. */
       if (error instanceof CouldNotRun) return this.context.now() - this.progress.at < spec.limits.repairMs;
       throw error;
     }
   }
 
+  /** Tells the reader of a failure that the harness has waited in vain. Under a clock, the steps of the clock show that. */
   private noteWait(): void {
     const { log, time, spec, events } = this.context;
     const isNoted = events.some((event) => event.type === 'note' && event.isEndOfWait);

@@ -23,20 +23,23 @@ export function awaitQuiet(context: RunParts, leastMs = 0): Promise<void> {
     return !isKnown;
   };
   return context.inBackground(async () => {
+    /** The length of the next wait in real time. Under a clock, virtual time passes in its place. */
     let pauseMs = settleMs;
     for (let waits = 0; waits < MAX_WAITS; waits++) {
       const from = events.length;
       watchdog.stopWatching();
-      await (time?.keeper.wait(Math.max(settleMs, waits === 0 ? leastMs : 0)) ?? context.pause(pauseMs));
+      const virtualMs = waits === 0 ? Math.max(settleMs, leastMs) : settleMs;
+      await (time?.keeper.wait(virtualMs) ?? context.pause(pauseMs));
       watchdog.watch('a call to a service', false);
       await context.until(context.provider.idle());
       watchdog.throwIfHalted();
       const lastNews = events.slice(from).filter(isNew).at(-1);
       if (lastNews === undefined) return;
-      /** A worker's job mostly ends early in the first wait, so only the rest of `settleMs` since its end is waited. */
+      if (context.spec.worker === undefined) continue;
+      /** A worker's job mostly ends early in a wait. The quiet time since then counts, so the next wait is shorter by that. */
       const lastNewsAt = lastNews.type === 'call' ? endOf(lastNews) : timeOf(lastNews);
-      if (context.spec.worker !== undefined)
-        pauseMs = Math.min(settleMs, Math.max(0, lastNewsAt + settleMs - preciseTime()));
+      const remainingMs = lastNewsAt + settleMs - preciseTime();
+      pauseMs = Math.min(settleMs, Math.max(0, remainingMs));
     }
   });
 }

@@ -1,11 +1,14 @@
-/** Reads an application's books and invariants, for each of its customers. */
+/**
+ * Reads an application's records, which are its books and its invariants, for each of its customers. A *snapshot* is one reading of
+ * them all, and goes into the history. A *sighting* is a reading of a single record while a failure is replayed.
+ */
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { pointedAt } from '../../../../io/values.ts';
 import { placeOf } from '../file/lookups.ts';
 import { type Action, type Effect, type Invariant, routeOf } from '../file/spec.ts';
 import { stateOf } from '../history/counts.ts';
 import type { InvariantReading, RecordReading, Snapshot } from '../history/history.ts';
-import { INVARIANT_IS, isNothing, oneLine } from '../history/records.ts';
+import { isNothing, oneLine, type Sighting } from '../history/records.ts';
 import { orderOf } from './client-order.ts';
 import type { Customer } from './customer.ts';
 import { read, readRecord, sightOf } from './queries.ts';
@@ -37,9 +40,11 @@ export class RecordReader {
     const { spec, events, lookups } = this.context;
     const eventCount = events.length;
     const records = await this.readBooks(customers);
-    for (const { name, place = [], unchangedAfter } of spec.always)
-      if (unchangedAfter !== undefined && !this.start?.invariants.some((each) => each.name === name))
+    for (const { name, place = [], unchangedAfter } of spec.always) {
+      const hasFirstValue = this.start?.invariants.some((each) => each.name === name);
+      if (unchangedAfter !== undefined && !hasFirstValue)
         lookups.miss([...place, 'unchangedAfter'], `${name} needs a value that no step has kept`, true);
+    }
     return { moment, eventCount, records, invariants: await this.readInvariants(spec.always, customers) };
   }
 
@@ -49,18 +54,18 @@ export class RecordReader {
     return books.some(({ effect, changes }) => claims.get(effect) === stateOf(changes));
   }
 
-  /** For the tracer: what one book or invariant says at the moment, in words. */
-  async sight(record: Effect, customers: readonly Customer[]): Promise<ReadonlyMap<string, string>> {
+  /** For the tracer: what one book or invariant says at the moment. */
+  async sight(record: Effect, customers: readonly Customer[]): Promise<Sighting['values']> {
     const invariant = this.context.spec.always.find((each) => each === record);
-    if (invariant === undefined)
-      return sightOf(
-        this.session,
-        customers.map((customer) => orderOf(customer, record)),
-      );
+    if (invariant === undefined) {
+      const orders = customers.map((customer) => orderOf(customer, record));
+      return sightOf(this.session, orders);
+    }
     const values = (await this.readInvariants([invariant], customers)).map(({ value }) => value);
     if (values.length === 0) return new Map();
-    if (invariant.unchangedAfter !== undefined) return new Map([['', oneLine(values[0])]]);
-    return new Map([['', values.every(isNothing) ? INVARIANT_IS.kept : INVARIANT_IS.broken]]);
+    if (invariant.unchangedAfter !== undefined) return new Map([['', { text: oneLine(values[0]) }]]);
+    const isBroken = !values.every(isNothing);
+    return new Map([['', { text: isBroken ? 'broken' : 'true', isBroken }]]);
   }
 
   private async readBooks(customers: readonly Customer[]): Promise<readonly RecordReading[]> {
@@ -85,7 +90,7 @@ export class RecordReader {
     return readings;
   }
 
-  /** A query that no run can send checks nothing, so nothing passes then. */
+  /** Whether the customer has the values that the query needs. If that is so in no run, nothing was checked, and no case passes. */
   private canRead(query: Effect, customer: Customer): boolean {
     const { lookups } = this.context;
     const { name, place = [] } = query;

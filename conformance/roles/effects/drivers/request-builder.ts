@@ -20,12 +20,16 @@ export class RequestBuilder {
   private keyForm: KeyForm;
 
   constructor(context: RunContext) {
+    /** The run without faults has tried the forms in turn, and lists the one that the server took among its `answers`. */
     const acceptedForm = KEY_FORMS.findLast((form) => context.root?.answers.includes(form));
     this.context = context;
     this.keyForm = context.spec.keyForm ?? acceptedForm ?? 'plain';
   }
 
-  /** Goes on to the next form of key. False if there is none, or the file has chosen the form. */
+  /**
+   * After the server has rejected a key, goes on to the next form, such as a UUID. False if there is none, or the file has
+   * chosen the form.
+   */
   tryNextKeyForm(): boolean {
     const next = KEY_FORMS[KEY_FORMS.indexOf(this.keyForm) + 1];
     if (this.context.spec.keyForm !== undefined || next === undefined) return false;
@@ -41,7 +45,7 @@ export class RequestBuilder {
     const key = plainKey && keyIn(this.keyForm, plainKey);
     const values = this.valuesFor(order, key);
     const payload = variation.payload ?? payloadOf(route, values);
-    /** Reports must hide the secrets among them. */
+    /** The payload and the kept values may contain secrets, which reports must hide. */
     const kept = keptNamesOf(spec).map((name) => ({ [name]: values(name) }));
     deployment.credentials.addFields([payload, kept]);
     return { route, values, key, headers: this.headersFor(order, route, values), payload };

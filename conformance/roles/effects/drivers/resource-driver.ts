@@ -1,13 +1,15 @@
 /**
- * Drives a server whose effects are described as resources. The client takes one order through each flow that a resource has:
- * to its commit, to its abort, and to its undo. All faults of a schedule are injected in one flow, and the orders of the others
- * must come through unharmed.
+ * Drives a server whose effects are described as resources. A *flow* is a sequence of requests for one order, and each request
+ * is a *step*. A resource with all verbs has three flows: prepare and commit; prepare and abort; prepare, commit and undo. A
+ * run takes a new order through each. All faults of a schedule are injected in one flow, and the orders of the others must come
+ * through unharmed.
  */
 import { check, mayResolveLater, type Violation } from '../check/check.ts';
 import { retryWindowOf } from '../file/lifetimes.ts';
 import { type Effect, isFirst, providersOf, routeOf, WRITING_VERBS, type WritingVerb } from '../file/spec.ts';
 import type { State } from '../history/events.ts';
 import { hasFaultIn, type Operation, type Order, type RecordReading, type Snapshot } from '../history/history.ts';
+import type { Sighting } from '../history/records.ts';
 import type { Call } from '../provider/request.ts';
 import type { ClientOf } from './client.ts';
 import { faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
@@ -38,7 +40,7 @@ function flowsOf(resource: Effect): readonly (readonly WritingVerb[])[] {
 interface Flow {
   /** Its own order, and a second one if the fault `overlap-other` has begun that. */
   readonly orders: ClientOrder[];
-  /** The indexes of its events. */
+  /** The index of its first event, and the index after its last one. */
   readonly from: number;
   to?: number;
   clientFault?: ServiceFault;
@@ -68,6 +70,7 @@ export class ResourceDriver implements Driver {
     return this.flows.flatMap(({ orders }) => orders);
   }
 
+  /** The order whose name is in the call, or else the order of the current flow. */
   subjectOf({ request: { raw, text: body } }: Call): string | undefined {
     const text = `${raw.url} ${JSON.stringify(raw.headers)} ${body}`;
     const named = this.orders.find(({ name }) => text.includes(name));
@@ -76,7 +79,7 @@ export class ResourceDriver implements Driver {
     return (named ?? flow?.orders[0])?.name;
   }
 
-  sight(record: Effect): Promise<ReadonlyMap<string, string>> {
+  sight(record: Effect): Promise<Sighting['values']> {
     return sightOf(
       this.session,
       this.orders.filter(({ effect }) => effect === record),
@@ -108,6 +111,7 @@ export class ResourceDriver implements Driver {
   }
 
   private newOrder(resource: Effect, flow: Flow): ClientOrder {
+    /** In base 36, the digits from 10 on are a, b, c and so on. */
     const letter = (this.orders.length + 10).toString(36);
     const order = { effect: resource, name: `${this.context.order}${letter}`, ids: [], outcomes: {} };
     flow.orders.push(order);
@@ -120,15 +124,17 @@ export class ResourceDriver implements Driver {
     const flow: Flow = { orders: [], from: context.events.length };
     this.flows.push(flow);
     const order = this.newOrder(resource, flow);
+    /** Once an earlier flow has got a fault, this one gets none. */
     const scope = { name: `${resource.name}.${verbs.at(-1)}`, isSpared: context.faults.injectedCount > 0 };
     for (const verb of verbs) {
-      /** A later flow differs from the first only in its last step. */
+      /** A later flow differs from the first only in its last step, so only that step gets faults. */
       const isNewStep = isFirstFlow || verb === verbs.at(-1);
       const another = () => this.newOrder(resource, flow);
       const step: Step = { session, order, verb, first, another, isIntact: () => this.isIntact(order) };
       const goesOn = await context.faults.within(isNewStep ? scope : null, () => this.runStep(flow, step));
       if (!goesOn) break;
     }
+    /** Finishes the order that the fault `overlap-other` has begun. */
     for (const other of flow.orders.slice(1)) {
       const outcome = await session.sendUntilClear(other, first);
       if (outcome === 'ok' && first === 'prepare') await session.sendUntilClear(other, 'commit');
@@ -161,10 +167,12 @@ export class ResourceDriver implements Driver {
       if (fault === 'repeat' && !session.mayRepeat(order, verb)) flow.repeatedUnsafely = verb;
       await injectClientFault(fault, step);
     }
+    /** The fault may have decided the hold the other way, and then this step has nothing left to do. */
     const isAborted = order.outcomes.abort === 'ok' && (verb === 'commit' || fault === 'overtaken');
     const isCommitted = order.outcomes.commit === 'ok' && verb === 'abort';
     if (isAborted || isCommitted) return false;
     const { races } = this.context;
+    /** Until the worker is through with this step's job, a copy of the request may be sent as a rival to that job. */
     const mayBeCopied = fault === undefined && session.mayRepeat(order, verb);
     races.sendCopy = mayBeCopied ? () => session.sendOnce(order, verb) : undefined;
     const outcome = await session.sendUntilClear(order, verb);
@@ -205,12 +213,13 @@ export class ResourceDriver implements Driver {
     return { moment, eventCount, records, invariants: [] };
   }
 
-  /** If a response seems untrue in a flow that was not waited for, the server gets that time now. */
+  /** Reads the lists at the end. If they contradict a response in a flow that was not waited for, it waits now and reads again. */
   private async finalSnapshot(): Promise<Snapshot> {
     const snapshot = await this.snapshot('end');
     const readingOf = (order: ClientOrder) => snapshot.records.find((each) => each.order === order.name);
+    const mayBeUnfinished = (order: ClientOrder) => this.violationsOf(order, readingOf(order)).some(mayResolveLater);
     const unawaited = this.flows.flatMap(({ wasAwaited, orders }) => (wasAwaited ? [] : orders));
-    if (!unawaited.some((order) => this.violationsOf(order, readingOf(order)).some(mayResolveLater))) return snapshot;
+    if (!unawaited.some(mayBeUnfinished)) return snapshot;
     await awaitQuiet(this.context);
     return this.snapshot('end');
   }

@@ -1,4 +1,7 @@
-/** Reads the response to a request: completes its event, and updates what the client knows of the order. */
+/**
+ * Reads the response to one of the client's requests. It fills in the request's event, and updates what the client knows of the
+ * order: its outcome over all tries, its ids, and the customer's cookies and kept values.
+ */
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { stateIn } from '../../../../io/listing.ts';
 import { asText, leavesOf, pointedAt } from '../../../../io/values.ts';
@@ -10,15 +13,8 @@ import { type CallEvent, type Outcome, outcomeOfStatus } from '../history/events
 import type { Answer } from './client.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
 import type { RequestBuilder } from './request-builder.ts';
-import {
-  answerText,
-  askForMeaning,
-  demandOf,
-  isRedirect,
-  meaningOf,
-  type Reply,
-  shapeOf,
-} from './response-meanings.ts';
+import { answerText, askForMeaning, demandOf, isRedirect, meaningOf, type Reply } from './response-meanings.ts';
+import { shapeOf } from './response-shapes.ts';
 import type { RunContext } from './run-context.ts';
 
 const OUTCOME_OF = { done: 'ok', failed: 'refused', pending: 'unknown', unknown: 'unknown' } as const;
@@ -37,6 +33,7 @@ export class ResponseReader {
     this.isMcp = isMcp;
   }
 
+  /** Returns the outcome of this one try. A variation, such as a try under another key, does not change the order's outcome. */
   read(order: ClientOrder, verb: WritingVerb, request: CallEvent, answer: Answer): Outcome {
     const { status } = answer;
     const isPending = status !== null && this.interpret(order, verb, request, { ...answer, status });
@@ -89,28 +86,34 @@ export class ResponseReader {
     return isPending;
   }
 
-  /** A success is final, and a refusal gives way only to a success. */
+  /** Combines this try with the earlier ones. A success is final, and a refusal gives way only to a success. */
   private updateOutcome(order: ClientOrder, verb: WritingVerb, { outcome, key }: CallEvent, isPending: boolean): void {
     const known = order.outcomes[verb];
     order.isPending = isPending && known !== 'ok';
     order.wasPending ||= isPending;
-    /** After a try without a response, an error may only mean "done already". Under a key, a first request must say so. */
-    const mayMeanDoneAlready =
-      known === 'unknown' && (outcome === 'busy' || this.isMcp || !isFirst(verb) || key === null);
-    const isClearer = outcome === 'ok' || (known !== 'ok' && known !== 'refused' && !mayMeanDoneAlready);
-    if (isClearer) order.outcomes[verb] = outcome;
+    /**
+     * After a try with an unknown outcome, an error may only mean "done already", as when a second capture gets a 400. Such an
+     * error settles nothing. The exception is a `do` or `prepare` over HTTP with a key, which must repeat its first response.
+     */
+    const mustRepeatFirstResponse = !this.isMcp && isFirst(verb) && key !== null;
+    const mayMeanDoneAlready = known === 'unknown' && (outcome === 'busy' || !mustRepeatFirstResponse);
+    const isSettled = known === 'ok' || known === 'refused';
+    if (outcome === 'ok' || (!isSettled && !mayMeanDoneAlready)) order.outcomes[verb] = outcome;
   }
 
-  /** A success whose body shows the opposite state is a refusal. A tool's error does not say that nothing happened. */
+  /** The outcome if no matcher fits. */
   private outcomeByStatus(effect: Effect, verb: WritingVerb, { status, json }: Reply): Outcome {
     const outcome = isRedirect(status) ? 'ok' : outcomeOfStatus(status);
+    /** The error of a tool does not prove that nothing happened. */
     if (this.isMcp && outcome === 'refused') return 'unknown';
+    /** A commit may get 200 with a body such as `{ "status": "voided" }`. By the words of the `list`, that is a refusal. */
     const list = routeOf(effect, 'list');
     const state = list?.state === undefined ? undefined : stateIn(list, json);
     const isOpposite = (verb === 'commit' && state === 'gone') || (verb === 'abort' && state === 'stands');
     return outcome === 'ok' && isOpposite ? 'refused' : outcome;
   }
 
+  /** The response as a report tells it: "answered 201, id charge_1". */
   private wordsFor(reply: Reply, isSuccess: boolean, id: string | undefined): Pick<CallEvent, 'reply' | 'briefReply'> {
     const toolResult = reply.status === 200 ? 'ok' : 'with an error';
     const briefReply = `answered ${this.isMcp ? toolResult : answerText({ ...reply, text: '' })}`;
@@ -129,7 +132,10 @@ export class ResponseReader {
       ask('and a redirect is not followed. Write the path that it leads to. If it is the outcome');
   }
 
-  /** Without the id, later requests name nothing, and the ids of repeats are not compared. */
+  /**
+   * Reports it if the first response has no id where the file expects one. Later requests would name nothing, and EFFECT-REPLAY
+   * would compare nothing.
+   */
   private lookUpId(effect: Effect, { id, verb }: Route, json: unknown): void {
     const { lookups, spec } = this.context;
     const isUsedInRoutes = effect.routes.some(needsId);

@@ -1,6 +1,10 @@
 /**
- * What every run has, whatever its driver: a new order, the providers, the stores and the clock. It connects them to the log,
- * the fault points, the watchdog and the processes, each of which has a file of its own.
+ * A *run* is one execution of the program under one schedule of faults. Its context has what every run needs, whatever its driver:
+ * a new order, the providers, the stores, the clock, the log, the fault points, the watchdog and the processes. Each of these has a
+ * file of its own. This class creates them and connects them to each other.
+ *
+ * The search makes a context, calls `run` with a driver, takes the `history`, and calls `end`. Meanwhile the providers and stores
+ * call back for each call of the program: `meet` before it is carried out, `faultAt` for its fault, and `record` for its event.
  */
 import { randomBytes } from 'node:crypto';
 import { wallTime } from '../../../../io/clock.ts';
@@ -37,7 +41,7 @@ import { WorkerRaces } from './worker-races.ts';
 import { Workers } from './workers.ts';
 
 export class RunContext {
-  // As in `RunOptions`:
+  // These come from `RunOptions`, which explains them.
   readonly spec: Spec;
   readonly here: string;
   readonly deployment: Deployment;
@@ -72,7 +76,7 @@ export class RunContext {
 
   /** The values of the placeholders. */
   readonly values: Values = (name) => valueIn(this, name);
-  /** A text without what is new in every run. */
+  /** Takes the names, ports and folders that are new in every run out of a text. */
   readonly scrubbed = (text: string): string => scrubbedIn(this, text);
   /** What the program's clock shows, in ms since 1970. */
   readonly now = (): number => wallTime() + this.deployment.offset;
@@ -104,6 +108,7 @@ export class RunContext {
     this.takeOverSite(options.watcher);
   }
 
+  /** This is the first run of a search, which has no faults. Every later one is given its result as `root`. */
   get isFaultless(): boolean {
     return this.root === undefined;
   }
@@ -168,18 +173,26 @@ export class RunContext {
     return this.driver?.subjectOf(call, worker);
   }
 
-  /** Awaited before a call of the program is carried out. No time passes meanwhile, unless the driver lets it. */
+  /**
+   * Awaited before a call of the program is carried out. The call may be held here for three things, in this order: a reading
+   * of the tracer; the end of open requests, if the worker has made it; and a race. No virtual time passes meanwhile, unless a
+   * race lets it.
+   */
   meet(arrival: Arrival): Promise<void> {
-    const race = () => {
+    const holdForRace = () => {
       this.faults.noticeCaller(arrival);
       return this.driver?.meet?.(arrival) ?? this.races.holdIfDue(arrival);
     };
-    const meet = arrival.worker === undefined ? race : () => this.races.awaitResponses(arrival).then(race);
-    const traceAndMeet = () => this.tracer?.holding(meet) ?? meet();
-    return this.time?.keeper.holding(traceAndMeet) ?? traceAndMeet() ?? Promise.resolve();
+    const holdForRequestsAndRace = () => this.races.awaitResponses(arrival).then(holdForRace);
+    const hold = arrival.worker === undefined ? holdForRace : holdForRequestsAndRace;
+    const traceAndHold = () => this.tracer?.holding(hold) ?? hold();
+    return this.time?.keeper.holding(traceAndHold) ?? traceAndHold() ?? Promise.resolve();
   }
 
-  /** Kills the worker that has made a call, or else the process that serves. Beside a script, every kill hits the worker. */
+  /**
+   * Kills the worker that has made a call, or else the program under test. The worker is killed with it if the system cannot tell
+   * who has made a call, and beside a script, where every kill is meant for the worker.
+   */
   async killCaller(worker: WorkerName | undefined): Promise<void> {
     if (worker !== undefined) return this.workers.kill(worker);
     const hitsWorker = !CAN_TELL_CALLERS || this.spec.server === undefined;
@@ -190,16 +203,17 @@ export class RunContext {
     return this.isOutageLong ? longOutageOf(this.spec, fault) : usualOutageOf(this.spec);
   }
 
-  /** Waits for work of the program. Under a clock, the program need not sleep meanwhile. */
+  /** Waits for work of the program. Under a clock, its sleeps are skipped meanwhile. */
   hurrying<T>(work: Promise<T>): Promise<T> {
     return this.time?.keeper.hurrying(work, this.time.length) ?? work;
   }
 
+  /** Holds a response for so long, or until its connection is `closed`. Under a clock, that takes no real time. */
   delay(ms: number, closed: Promise<unknown>): Promise<unknown> {
     return this.time?.keeper.delay(ms, closed) ?? Promise.race([this.pause(ms), closed]);
   }
 
-  /** Of the call that was just offered at this place, with the faults that the user allows there. */
+  /** Whether the call that was just offered at this place could have got a fault. `faults` are those that the user allows there. */
   exposureAt(place: string, faults: readonly FaultName[]): Exposure {
     return { point: this.faults.latestId(place), isExcluded: faults.length === 0 };
   }
@@ -225,7 +239,8 @@ export class RunContext {
     };
   }
 
-  // The providers, the stores and the clock each declare what they need of a run, as `Host`. The rest of this class passes that on.
+  // The providers, the stores and the clock each declare what they need of a run, as an interface `Host`.
+  // The rest of this class implements those interfaces, by delegating to the log, the fault points, the watchdog and the processes.
 
   readonly record: EventLog['record'] = (event) => this.log.record(event);
   readonly inBackground: EventLog['inBackground'] = (work) => this.log.inBackground(work);

@@ -1,4 +1,4 @@
-/** What one run is given. */
+/** What the search gives to one run. Its first run has no faults, and is called the *root*. Later runs get what that has learnt. */
 import type { FaultSchedule } from '../../../search/faults.ts';
 import type { Point } from '../../../search/tree.ts';
 import type { Grain } from '../file/lengths.ts';
@@ -17,7 +17,7 @@ export interface RunOptions {
   readonly watcher: Watcher | undefined;
   /** The action that this run is about, if the file has actions. */
   readonly action?: Action | undefined;
-  /** The name of a concurrent request that is prepared, although the schedule does not send it. */
+  /** The name of a concurrent request that is prepared but not sent. Such a run finds the points at which it could be sent. */
   readonly beside?: string | undefined;
   /** Nothing is expected after the last response, so the run waits for the program only if it finds a violation. */
   readonly isHurried?: boolean;
@@ -38,14 +38,15 @@ export interface Baseline {
   readonly points: readonly Point[];
   /** The program called its services after it had responded. */
   readonly hasBackground: boolean;
-  /** The usual responses, and the form of key that the server takes. */
+  /** The shapes of its successful responses (see `response-shapes.ts`), and the forms of key that the server took. */
   readonly answers: readonly string[];
-  /** How long each action took that is a command. */
+  /** For each action that is a command, how long it took. */
   readonly commandMs?: Readonly<Record<string, number>> | undefined;
   /** For each effect, the orders that a script asked for. */
   readonly orders: Readonly<Record<string, readonly string[]>>;
   /** The kinds of calls that came while no request was open. */
   readonly jobs: readonly string[];
+  /** These two are explained in `RunOptions`. */
   readonly pollingTransactions?: readonly string[] | undefined;
   readonly earlyActions?: readonly string[] | undefined;
   /** How long the worker may take to notice a job. */
@@ -54,7 +55,7 @@ export interface Baseline {
   readonly waitsForJob?: boolean | undefined;
 }
 
-/** Told of all that the program tries, also of what is refused. */
+/** Is told of every call that the program makes to the outside, even of one that the harness refuses. */
 export interface Watcher {
   request(service: string, raw: RawRequest, order: string): void;
   unknownHost(name: string): void;

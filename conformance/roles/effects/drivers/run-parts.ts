@@ -1,4 +1,7 @@
-/** The parts of a run on which the waits and the worker's three classes stand. `RunContext` has them all, and those classes too. */
+/**
+ * The view of a run that `Workers`, `QueuedWork`, `WorkerRaces` and the waits have. `RunContext` implements it, and explains its
+ * fields. Those files cannot import `RunContext` itself, because it creates them, and the imports would form a cycle.
+ */
 import type { Values } from '../../../../io/values.ts';
 import type { FaultSchedule } from '../../../search/faults.ts';
 import type { Time } from '../clock/time.ts';

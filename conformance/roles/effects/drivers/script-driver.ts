@@ -1,4 +1,8 @@
-/** Drives a script: starts it, starts it again while its outcome is unknown, and then reads the lists of its own stores. */
+/**
+ * Drives a script, which is a program that makes its calls and exits. Its exit code or its output is its *claim*, such as
+ * `done` or `failed`. While the claim is `unknown`, as after a kill, the script is started again. Then its worker, late calls
+ * and `recover` get their time, and the lists of its own stores are read.
+ */
 import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { accountsOf } from '../check/accounts.ts';
@@ -29,12 +33,18 @@ const OUTCOME_OF: Readonly<Record<ScriptClaim, OperationOutcome>> = {
   unknown: 'unknown',
 };
 
-/** Under a clock, so much time passes after each start without an outcome, which may have met the lease of an earlier one. */
+/**
+ * Under a clock, so much time passes before each restart. The script may have failed on a lease of an earlier start, which must
+ * expire.
+ */
 const RESTART_DELAYS_MS = [61 * SECOND, 6 * MINUTE, 31 * MINUTE];
 /** With these the shell says that it could not find or run the command. */
 const NOT_STARTED = [126, 127];
 
-/** A start that has only met a stored error again shows what every further one would. */
+/**
+ * The start has changed nothing, and has met an error that a provider has stored under its key. Every restart would do the
+ * same.
+ */
 const wasInVain = (events: readonly Event[]): boolean =>
   hasStoredError(events) && events.flatMap(changesIn).length === 0;
 
@@ -69,11 +79,13 @@ export class ScriptDriver implements Driver {
       this.snapshots.push(await context.log.recordingStatements(() => this.readLists('end')));
     } catch (error) {
       if (!(error instanceof Halted)) throw error;
+      /** The watchdog has ended the run, so the script's outcome stays unknown. */
       this.claims.push('unknown');
     }
     const problem = this.whyNothingSeen() ?? whyIncomparable(context);
     if (problem !== undefined) context.refuse(new CouldNotRun('target', problem));
     const recorded = this.recorded();
+    /** For `ending`: how often each effect is held, applied and reverted. */
     const counts = accountsOf(spec, context.history(recorded)).map(({ changes }) =>
       Object.values(countsOf(changes)).join(''),
     );
@@ -96,12 +108,13 @@ export class ScriptDriver implements Driver {
       /** A start that a fault has cut short does not count against the program. */
       if (faults.injectedCount > faultsBefore) continue;
       if (wasInVain(events.slice(firstEvent))) return;
+      /** The delay stays far below the lifetime of a key, so that the restart is still a safe retry. */
       await time?.pass(Math.min(RESTART_DELAYS_MS[restarts] ?? 0, time.length, retryWindowOf(spec) / 32));
       restarts++;
     }
   }
 
-  /** Beside a worker, kills hit the worker and not the script. */
+  /** Starts the script, and waits until it and its calls have ended. */
   private async runOnce(): Promise<Program> {
     const { context } = this;
     const { run: command = '', worker } = context.spec;
@@ -113,6 +126,7 @@ export class ScriptDriver implements Driver {
     };
     context.provider.endOutages();
     context.watchdog.watch('the program');
+    /** If the file has a worker, kills hit that, so the script is not started as their target. */
     const program =
       worker === undefined
         ? context.processes.startTarget(command, {}, linger)
@@ -127,12 +141,18 @@ export class ScriptDriver implements Driver {
     await context.time?.downtime;
     await lingering;
     if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.said}`);
-    if (worker === undefined) await context.site.drained();
-    if (worker === undefined) await context.until(context.provider.idle());
+    if (worker === undefined) {
+      /** Calls that the script sent just before its end may still be on their way. */
+      await context.site.drained();
+      await context.until(context.provider.idle());
+    }
     return program;
   }
 
-  /** The fault `kill-at-exit` leaves all that the script did, and takes away its claim. */
+  /**
+   * Reads and logs the claim of a start that has ended. The fault `kill-at-exit` is simulated here: the work stays, but the
+   * claim is lost.
+   */
   private async takeClaim(program: Program): Promise<ScriptClaim> {
     const { spec, lookups, faults, log } = this.context;
     const claim = claimOf(program, spec);
@@ -150,7 +170,10 @@ export class ScriptDriver implements Driver {
     return claim;
   }
 
-  /** A script that may be killed at its exit may also be run again after it has queued its job. */
+  /**
+   * Whether a copy of the script may race with its job. Unless the user has excluded `kill-at-exit`, a script must bear a
+   * second start after `done`.
+   */
   private mayBeRunAgain(program: Program): boolean {
     const { spec } = this.context;
     return claimOf(program, spec) === 'done' && allowed(['kill-at-exit'], spec).length > 0;
@@ -175,7 +198,7 @@ export class ScriptDriver implements Driver {
     const { context } = this;
     const process = { awaitIdle: () => awaitQuiet(context) };
     const read = (moment: Snapshot['moment']) => context.log.aside('query', this.readLists(moment));
-    /** A fault of the clock may have come up at the worker. */
+    /** The fault `time-passes` may have been injected at the worker, and then no reading is taken. */
     if (needsIdleReading(context))
       this.snapshots.push(...(await takeIdleReading({ context, process }, read, () => this.recorded())));
   }
@@ -198,6 +221,7 @@ export class ScriptDriver implements Driver {
     return { moment, eventCount, records, invariants: [] };
   }
 
+  /** If the run without faults shows neither a call nor a listed effect, there is nothing to test. */
   private whyNothingSeen(): string | undefined {
     const { isFaultless, events } = this.context;
     const isListed = this.snapshots.some(({ records }) => records.some(({ changes }) => changes.length > 0));
@@ -205,13 +229,14 @@ export class ScriptDriver implements Driver {
     return `the program made no call that reached the harness; it ${this.lastExit()}${memoryHint()}`;
   }
 
-  /** How the last start has ended, with its last words. */
+  /** How the last start has ended, with the end of its output. */
   private lastExit(): string {
     const { exit, said = '' } = this.lastStart ?? {};
     if (exit === undefined) return '';
     return said === '' ? exit.text : `${exit.text}: ${said}`;
   }
 
+  /** All starts together are one operation, which is meant to apply every effect. */
   private recorded(): ClientHistory {
     const operation: Operation = {
       name: PROGRAM,

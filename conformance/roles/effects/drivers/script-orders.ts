@@ -1,13 +1,16 @@
 /**
- * The orders of a script. The harness does not name them: they are the values of the field `same` in the script's own calls.
- * The run without faults shows which there must be.
+ * Finds the orders of a script. A script may handle a batch, and the harness does not name its orders. They are the values of the
+ * field `same` in the script's calls: with `same: invoice`, charges for the invoices 7 and 8 are two orders. The run without faults
+ * shows which orders there must be.
+ *
+ * Such a value may contain the run's random name. Its *stable name* has that scrubbed out, and is the same in every run.
  */
 import { isFirst } from '../file/spec.ts';
 import { callsIn } from '../history/events.ts';
 import type { Order } from '../history/history.ts';
 import type { RunContext } from './run-context.ts';
 
-/** For each effect, the orders that this run has asked for, by names that are the same in every run. */
+/** For each effect, the stable names of the orders for which this run has sent a `do` or a `prepare`. */
 export function askedOrders({ spec, events, scrubbed }: RunContext): Record<string, string[]> {
   const beginnings = callsIn(events).filter(({ verb }) => isFirst(verb));
   const ordersOf = (name: string) =>
@@ -15,7 +18,11 @@ export function askedOrders({ spec, events, scrubbed }: RunContext): Record<stri
   return Object.fromEntries(spec.effects.map(({ name }) => [name, [...new Set(ordersOf(name))].sort()]));
 }
 
-/** An effect with a single order is counted without regard to `same`, so a second value there is a second effect. */
+/**
+ * The orders that the checker counts, each with its effects. An effect with only one order in the run without faults goes under
+ * the order `null`, which stands for the whole script. All its calls then count together, so a second value of `same` is a
+ * second effect.
+ */
 export function ordersOfScript(context: RunContext): readonly Order[] {
   const { spec, root, events, scrubbed } = context;
   const expected = root?.orders ?? askedOrders(context);
@@ -33,7 +40,10 @@ export function ordersOfScript(context: RunContext): readonly Order[] {
   });
 }
 
-/** Why the run cannot be compared with the one without faults; undefined if it can. */
+/**
+ * A batch cannot be judged if it has orders that the run without faults did not have. Returns the message for that, or
+ * undefined.
+ */
 export function whyIncomparable(context: RunContext): string | undefined {
   const asked = askedOrders(context);
   const differing = context.spec.effects.find(({ name }) => {

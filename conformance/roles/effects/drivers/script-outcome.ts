@@ -10,7 +10,10 @@ const CLAIMS = ['unknown', 'escalated', 'failed', 'ended', 'done'] as const;
 /** `ended` claims only that the work is over, `escalated` hands it to a person, and `unknown` asks to be run again. */
 export type ScriptClaim = (typeof CLAIMS)[number];
 
-/** A text on stdout counts before the exit code. What the file does not list is a crash. */
+/**
+ * A text on stdout wins over the exit code. A code in quotes, as `"75"`, is tried last. Whatever the file does not list is
+ * `unknown`.
+ */
 export function claimOf(program: Program, { outcome = { done: [0], failed: [1] } }: Spec): ScriptClaim {
   const code = program.exit?.code ?? null;
   if (program.isKilled || code === null) return 'unknown';
@@ -27,10 +30,14 @@ export function claimOf(program: Program, { outcome = { done: [0], failed: [1] }
 /** Only so much of the end of the output is searched for a text that the file has misspelt. */
 const SEARCHED_CHARACTERS = 4_096;
 
-/** A text of `outcome` that is never printed claims nothing. If the program prints one like it, no verdict can be trusted. */
+/**
+ * Reports each text under `outcome` that the program never prints. That is only a warning, unless it prints a similar text, such as
+ * "declined" for "declned". The file has then misspelt it, so claims are misread and no verdict can be trusted.
+ */
 export function lookUpOutcomeTexts(program: Program, { outcome = {} }: Spec, lookups: Lookups): void {
   const { stdout } = program.process.output;
   const matchers = Object.values(outcome).flat();
+  /** The lines and words of the output that a misspelt text could have meant. */
   const printed = stdout
     .slice(-SEARCHED_CHARACTERS)
     .split('\n')

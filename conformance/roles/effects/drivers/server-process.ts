@@ -22,11 +22,14 @@ export class ServerProcess {
     const { context } = this;
     await context.time?.downtime;
     const { target } = context;
+    /** A process that was killed or has exited must be gone entirely before the next one starts. */
     const isEnding = target?.isKilled === true || target?.process.exit?.code != null;
     if (isEnding) await target.exited;
     context.watchdog.throwIfHalted();
+    /** If all actions are commands, there is no server to start, but there may be a worker. */
     const hasOnlyCommands = (this.server.run ?? this.server.url) === undefined;
     if (hasOnlyCommands) this.ready ??= context.queue.startWorker();
+    /** Another caller may have restarted it during the wait above. */
     const isStillDown = context.target === target && target?.exit !== undefined;
     if (this.ready === undefined || isStillDown) this.start();
     await this.ready;
@@ -47,9 +50,10 @@ export class ServerProcess {
     const { context } = this;
     const { target } = context;
     const { run, port, env } = this.server;
-    /** A process that an earlier run has left is still running. */
+    /** The server of an earlier run may be reused. Then the client only connects to it. */
     const isRunning = target !== undefined && target.exit === undefined;
-    if (!isRunning && target?.isKilled === false) context.log.noteCrash(`${target.exit?.text}: ${target.said}`);
+    const hasCrashed = target !== undefined && !isRunning && !target.isKilled;
+    if (hasCrashed) context.log.noteCrash(`${target.exit?.text}: ${target.said}`);
     context.watchdog.watch('the start of the server');
     if (run !== undefined && !isRunning) {
       const portVariable = typeof port === 'string' ? { [port.slice('env:'.length)]: '{port}' } : {};

@@ -1,4 +1,8 @@
-/** A careful client of the server under test: it retries a request under its key until the outcome is clear. */
+/**
+ * The client of the server under test, for resources and for actions. It behaves as a careful real client would: it retries a
+ * request under the same key until the outcome is *clear*, that is a success or a refusal, and only while a retry is safe. After a
+ * `pending` response it waits for the work behind it. Each try becomes an event of the history.
+ */
 import { preciseTime } from '../../../../io/clock.ts';
 import { SOON_MS } from '../clock/time.ts';
 import { isFirst, routeText, type ServerSpec, type WritingVerb } from '../file/spec.ts';
@@ -92,6 +96,7 @@ export class Session {
   /** Sends the request unless its outcome is clear already, and retries while that is safe and the outcome is not clear. */
   async sendUntilClear(order: ClientOrder, verb: WritingVerb): Promise<Outcome> {
     for (const pauseMs of RETRY_MS) {
+      /** It is undefined until the request has been sent. A fault of the client may have sent it already. */
       const known = order.outcomes[verb];
       const isClear = known === 'ok' || known === 'refused';
       const isUnsafeRetry = known !== undefined && !this.mayRepeat(order, verb);
@@ -120,7 +125,10 @@ export class Session {
     return isFaultless && last?.outcome === 'refused' && last.demands === 'key' && last.key !== null;
   }
 
-  /** If nothing has got in its way, a pending request must be done when the server is quiet. Otherwise the client asks again. */
+  /**
+   * Waits for the work behind a `pending` response. Without a fault, the request then counts as a success, and the checker
+   * demands its effects. After a fault it may have failed, so the client sends it again to learn the outcome.
+   */
   private async awaitPendingOutcome(order: ClientOrder, verb: WritingVerb): Promise<void> {
     const { context } = this;
     if (order.isSentAhead === true) return;
@@ -129,8 +137,10 @@ export class Session {
       await awaitBeginning(context, order.effect, () => this.process.awaitIdle());
     } else await this.awaitWorker();
     if (order.isLeft === true) return;
+    /** With actions, a concurrent request is a fault too, although no event is marked with it. */
     const mayHaveMetRequest = order.customer !== undefined && context.faults.injectedCount > 0;
-    if (!mayHaveMetRequest && !context.events.some(isFault)) {
+    const wasUndisturbed = !mayHaveMetRequest && !context.events.some(isFault);
+    if (wasUndisturbed) {
       order.outcomes[verb] = 'ok';
       order.isPending = false;
     } else if (this.mayRepeat(order, verb) && !this.isLeftToWorker(order)) {
@@ -139,17 +149,21 @@ export class Session {
     }
   }
 
-  /** A duplicate would queue the job anew, and hide that it was lost. So the client asks again only if something else may have decided it. */
+  /**
+   * Whether the client must not send a pending request again. A duplicate would queue the job anew, and so hide that the worker has
+   * lost it. It is sent only if no fault has hit the worker, and something else may have decided the request.
+   */
   private isLeftToWorker({ name, effect }: ClientOrder): boolean {
     const { spec, events, time } = this.context;
     if (spec.worker === undefined) return false;
     const calls = callsIn(events);
     const isOwn = (call: CallEvent) => call.subject === name && call.effect === effect.name;
-    const hasMetOtherRequest = calls
-      .slice(calls.findIndex((call) => call.from === CLIENT && isOwn(call)))
-      .some((call) => call.from === CLIENT && !isOwn(call));
+    const firstTry = calls.findIndex((call) => call.from === CLIENT && isOwn(call));
+    const hasMetOtherRequest = calls.slice(firstTry).some((call) => call.from === CLIENT && !isOwn(call));
     const hasFaultAtProvider = calls.some(({ fault, isStatement }) => fault !== null && !isStatement);
-    return hasFaultAtWorker(events) || !(hasMetOtherRequest || hasFaultAtProvider || time?.jumpMs !== undefined);
+    const hasTimePassed = time?.jumpMs !== undefined;
+    const mayBeDecidedOtherwise = hasMetOtherRequest || hasFaultAtProvider || hasTimePassed;
+    return hasFaultAtWorker(events) || !mayBeDecidedOtherwise;
   }
 
   private eventFor(order: ClientOrder, verb: WritingVerb, message: Message, variation?: Variation): CallEvent {

@@ -19,17 +19,19 @@ export async function recover(context: RunContext): Promise<void> {
   await tracer?.step();
   log.note(PROGRAM, 'runs its "recover" command');
   log.phase = 'recover';
-  const endJob = watchJob(context, spec.recover);
+  /** The report warns if `recover` never changes anything in any run. */
+  const stopWatchingJob = watchJob(context, spec.recover);
   await log.aside('recover', context.hurrying(context.helper('recover', spec.recover)));
   await tracer?.step();
   if (context.target?.exit === undefined) await awaitQuiet(context);
-  endJob();
+  stopWatchingJob();
   await deliverLateCalls(context);
 }
 
 /** Under a clock, the file's `clock` passes at the end of a run. `afterStep` restarts what has crashed, and delivers webhooks. */
 export async function letTimePass(context: RunContext, afterStep = async () => {}): Promise<void> {
   if (context.time === undefined) return;
+  /** The driver of actions has made this wait itself. */
   if (context.action === undefined) await awaitQuiet(context, SOON_MS);
   await deliverLateCalls(context);
   await context.time.finish(afterStep);

@@ -1,4 +1,7 @@
-/** With `--power-loss`, each sync of the program in its folder is a fault point. */
+/**
+ * With `--power-loss`, each time that the program syncs a file in its folder is a fault point. The power can be cut just before,
+ * during or just after that sync. This file connects the simulated machine, which sees the syncs, to the run's schedule.
+ */
 import { offerAt } from '../../../power/faults.ts';
 import type { SyncFaultName } from '../../../search/faults.ts';
 import { allowed } from '../file/spec.ts';
@@ -20,6 +23,7 @@ export function offerSyncs({ deployment, faults, spec, log }: RunParts): void {
     if (fault === undefined) return undefined;
     const how = `${WHEN[fault]} the sync of ${point.path || 'its folder'}`;
     log.noteCrash(`loses power ${how}`, `lost power ${how}`);
+    /** The seed decides how a cut during the sync tears the writes. It is the id of the point, so a replay tears them alike. */
     return { fault, seed: faults.latestId(place) ?? '' };
   };
 }

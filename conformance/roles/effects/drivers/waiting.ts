@@ -1,4 +1,7 @@
-/** How long the client waits for work that is slow to begin: a pending request, and a concurrent one. */
+/**
+ * Two waits of the client whose end the harness cannot see directly, and must infer from the program's calls: for the work behind
+ * a `pending` response to begin, and for a rival to get as far as it can while a call of the first request is held.
+ */
 import { isComputing } from '../clock/threads.ts';
 import { type Effect, providersOf } from '../file/spec.ts';
 import { callsIn, isFault, PROGRAM } from '../history/events.ts';
@@ -8,11 +11,14 @@ const POLL_MS = 10;
 /** Under a clock, so much time passes between two looks at the concurrent request. */
 const CLOCK_STEP_MS = 250;
 
-/** Pending work has yet to make its first call to a provider, and no fault can have lost it. */
+/**
+ * The pending request must lead to an effect at a provider, no provider has been called yet, and no fault can have lost the
+ * work.
+ */
 function hasNotBegun({ spec, events }: RunContext, effect: Effect): boolean {
   const claims = spec.actions.find((action) => action === effect)?.claims;
   const expected = claims
-    ? spec.effects.filter(({ name }) => (claims.get(name) ?? 'gone') !== 'gone')
+    ? spec.effects.filter(({ name }) => claims.get(name) === 'held' || claims.get(name) === 'stands')
     : providersOf(effect, spec);
   const hasCalledProvider = callsIn(events).some(({ from, verb }) => from === PROGRAM && verb !== null);
   return expected.some(({ optional }) => optional !== true) && !events.some(isFault) && !hasCalledProvider;
@@ -44,7 +50,10 @@ export async function awaitRival(
   const heldCalls = time?.keeper.held;
   const callsSoFar = () => callsIn(events.slice(firstEvent));
 
-  /** A command is still starting while it computes, and until its first call for twice the time that it has taken alone. */
+  /**
+   * A rival that is a command may be slow to start, which is no wait for a lock. It counts as starting while it uses the processor.
+   * Before its first call, it also gets twice the time that it took in the run without faults.
+   */
   const isCommandStarting = (): boolean => {
     const aloneMs = context.root?.commandMs?.[action ?? ''];
     const elapsedMs = context.now() - began;
@@ -64,6 +73,7 @@ export async function awaitRival(
     await time?.keeper.wait(CLOCK_STEP_MS, heldCalls);
     const isStarting = isCommandStarting();
     const kindsOfCalls = new Set(callsSoFar().map(({ label }) => label)).size;
+    /** The first request is held meanwhile, and must not be taken for a hang. */
     if (isStarting) context.disturbed(0);
     if (isStarting || kindsOfCalls > progress.kindsOfCalls) progress = { at: context.now(), kindsOfCalls };
   }

@@ -1,4 +1,9 @@
-/** Ends a run that hangs or cannot go on, and keeps the reason. Whatever waits for the program waits through it. */
+/**
+ * Ends a run that hangs or cannot go on, and keeps the reason. A run can end early in two ways. If the program has hit a `limit`,
+ * the checker blames it. If there is a `problem`, such as a server that does not start, the run gets no verdict.
+ *
+ * Every wait for the program goes through `until` or `pause`, so that none outlasts the run.
+ */
 import { afterWaiting, preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { PROGRAM } from '../history/events.ts';
@@ -36,8 +41,9 @@ export class Watchdog {
   }
 
   /**
-   * Starts the time limit anew for `what`. It counts from the end of the last fault, since a program may wait out an outage.
-   * If the program under test reaches it after a fault, it hangs. In every other case the run is not judged.
+   * Starts the time limit (`limits.runMs`) anew. `what` names the thing that is waited for, such as "the request POST /pay".
+   * The time counts from the end of the last fault, since a program may wait out an outage. When it is over, the program is
+   * blamed for a hang only if `what` is under test and a fault was injected. In every other case the run gets no verdict.
    */
   watch(what: string, isUnderTest = true, timesTheLimit = 1): void {
     const limitMs = this.runMs * timesTheLimit;
@@ -56,7 +62,7 @@ export class Watchdog {
     this.cancelTimer?.();
   }
 
-  /** A fault is at work for so long from now. */
+  /** Says that a fault will last for so long from now. The time limit counts only from then on. */
   disturbed(ms: number): void {
     this.lastFaultEndsAt = Math.max(this.lastFaultEndsAt, preciseTime() + ms);
   }
@@ -84,6 +90,7 @@ export class Watchdog {
     if (!this.signal.aborted) this.problem ??= problem;
   }
 
+  /** Ends the run, because the program has taken too long or made too many calls. */
   endAt(limit: Limit): void {
     if (this.signal.aborted) return;
     this.limit = limit;
@@ -91,6 +98,7 @@ export class Watchdog {
     this.halt();
   }
 
+  /** Ends the run. With a problem, it gets no verdict. */
   halt(problem?: CouldNotRun): void {
     if (problem !== undefined) this.refuse(problem);
     this.controller.abort();

@@ -1,6 +1,9 @@
 /**
- * The order of the worker and the rest of the program. Usually the harness holds the first call of a job until the request that
- * queued it has its response, so that every run goes alike. Each other order is the fault `rival`, and is forced.
+ * Controls how the worker interleaves with the rest of the program. Usually the harness holds the first call of a job until the
+ * request that queued it has its response, so that every run goes alike. Each other interleaving is forced, as the fault `rival`:
+ * - A write of the request is held, and the worker goes on. It may take the job before the request has committed.
+ * - A call of a job is held, and another consumer goes on. It may take the same job.
+ * - A call of a job is held, and a copy of the request is sent. It may queue the job again.
  */
 import { preciseTime } from '../../../../io/clock.ts';
 import type { FaultName } from '../../../search/faults.ts';
@@ -51,26 +54,40 @@ export class WorkerRaces {
     return request;
   }
 
-  /** Awaited before each call of a job. A request that waits for its job is not waited for in turn. */
+  /**
+   * Holds a call of a job until the open requests have their responses. If a request seems to wait for this very job, the call
+   * goes on.
+   */
   async awaitResponses(arrival: Arrival): Promise<void> {
     const { context, openRequests } = this;
     if (context.polls.isLearningRoutine) return;
     context.queue.noteArrival(arrival);
-    /** Without a store, a script shows no step at which its job could overtake it. So if it waits for its job, that is not held again. */
-    const isScriptWithoutSteps = formOf(context.spec) === 'script' && context.deployment.stores.length === 0;
-    const isPointless = isScriptWithoutSteps && context.root?.waitsForJob === true;
-    const hasDelay = context.time?.jumpMs !== undefined;
-    if (openRequests.size === 0 || this.state === 'in race' || isPointless || hasDelay) return;
+    const hasTimePassed = context.time?.jumpMs !== undefined;
+    if (openRequests.size === 0 || this.state === 'in race' || this.isHoldingPointless || hasTimePassed) return;
     const awaited = [...openRequests];
-    if (!(await this.unlessStuck(Promise.all(awaited)))) this.hasHeldJobInVain = true;
+    const haveEnded = await this.unlessStuck(Promise.all(awaited));
+    if (!haveEnded) this.hasHeldJobInVain = true;
+    /** The job's further calls do not wait for these requests again. */
     for (const request of awaited) openRequests.delete(request);
   }
 
-  /** Makes points of a call that has arrived. If the schedule has one of them, the call is held until the promise resolves. */
+  /**
+   * The run without faults has shown that the script waits for its job, so a hold only costs time. With a store it is still needed,
+   * since the job could overtake the script's statements.
+   */
+  private get isHoldingPointless(): boolean {
+    const { spec, deployment, root } = this.context;
+    return formOf(spec) === 'script' && deployment.stores.length === 0 && root?.waitsForJob === true;
+  }
+
+  /**
+   * Offers a fault point for each race that is possible at this call. If the schedule has one, the call is held until the
+   * promise resolves.
+   */
   holdIfDue(arrival: Arrival): Promise<void> | undefined {
     const { spec, faults, time, action } = this.context;
     if (spec.worker === undefined || !CAN_TELL_CALLERS || this.state !== 'before race') return undefined;
-    /** A retry meets the same rivals as its first try. */
+    /** A call that comes again after a fault is a retry. It gets no points, since its first try has had the same rivals. */
     if (faults.injectedCount > 0 && this.offeredPlaces.has(arrival.place)) return undefined;
     this.offeredPlaces.add(arrival.place);
     const rival = allowed(['rival'], spec, action);
@@ -81,7 +98,10 @@ export class WorkerRaces {
       const mayHaveQueuedJob = arrival.isWrite && this.openRequests.size > 0;
       return mayHaveQueuedJob && offer(THE_WORKER, rival) ? this.letWorkerOvertake(arrival) : undefined;
     }
-    /** Time that passes at a held call already lets a lease expire for the consumers of one instance. */
+    /**
+     * A delay lets the job's lease expire. For the consumers of one instance, `time-passes` at the call does that already, so
+     * it is offered here only for a second instance.
+     */
     const delay = (spec.workers ?? 1) > 1 && rival.length > 0 ? (time?.faults(action) ?? []) : [];
     const due = offer(ANOTHER_CONSUMER, [...rival, ...delay]);
     if (due !== undefined) return this.raceWithConsumer(arrival, due === 'time-passes');
@@ -96,15 +116,19 @@ export class WorkerRaces {
       const firstEvent = events.length;
       workers.startSecond();
       await queue.letWorkerGoOn();
-      /** A heartbeat is no second consumer, so only a call to a provider counts, or one with which a job begins. */
-      const beginning = firstJobCallIn(events)?.label;
-      const isOfOtherJob = (call: CallEvent) => isJobCall(call) && (!call.isStatement || call.label === beginning);
+      /**
+       * A heartbeat is no second consumer. So only a call to a provider counts, or the statement with which the run's first job
+       * began.
+       */
+      const firstLabelOfJob = firstJobCallIn(events)?.label;
+      const isOfOtherJob = (call: CallEvent) =>
+        isJobCall(call) && (!call.isStatement || call.label === firstLabelOfJob);
       const hasBegunOtherJob = firstJobCallIn(events, firstEvent) !== undefined;
       this.hasSeenTwoConsumers ||= hasBegunOtherJob && callsIn(events.slice(firstEvent)).some(isOfOtherJob);
     });
   }
 
-  /** No job is begun during the work, unless that cannot go on without the worker. */
+  /** Suspends the worker's processes during the work. They are resumed earlier if the work seems to wait for them. */
   async withWorkerPaused<T>(work: () => Promise<T>): Promise<T> {
     const resume = this.context.workers.pause();
     const result = work();
@@ -112,7 +136,7 @@ export class WorkerRaces {
     return result;
   }
 
-  /** During a race no job waits for a response. */
+  /** Marks the work as the run's race, during which `awaitResponses` holds no job. Such calls may be nested. */
   async racing(work: () => Promise<void>): Promise<void> {
     const outer = this.state;
     this.state = 'in race';
@@ -147,10 +171,14 @@ export class WorkerRaces {
     });
   }
 
-  /** Waits for the work. False if it seems to wait for the worker: all else has been idle for `limits.rivalMs`. */
+  /**
+   * Waits for the work while the worker is held, and returns whether it has ended. It seems to wait for the worker if, for
+   * `limits.rivalMs`, no other process has computed or made a new kind of call. The wait also ends after half of `limits.runMs`.
+   */
   private async unlessStuck(work: Promise<unknown>): Promise<boolean> {
     const { spec, deployment, events, signal, pause } = this.context;
-    const kindsOfCalls = () => new Set(callsIn(events).flatMap(({ worker, label }) => (worker ? [] : label))).size;
+    const callsOfOthers = () => callsIn(events).filter(({ worker }) => worker === undefined);
+    const kindsOfCalls = () => new Set(callsOfOthers().map(({ label }) => label)).size;
     const isOtherComputing = () =>
       deployment.programs.some(
         (program) =>
@@ -163,12 +191,15 @@ export class WorkerRaces {
       isOver = true;
     });
     const giveUpAt = preciseTime() + spec.limits.runMs / 2;
-    let [known, idleMs] = [kindsOfCalls(), 0];
+    let knownKinds = kindsOfCalls();
+    let idleMs = 0;
     while (!isOver && !signal.aborted && idleMs < spec.limits.rivalMs && preciseTime() < giveUpAt) {
       await Promise.race([over, pause(LOOK_MS)]);
       if (isOver) break;
-      if (kindsOfCalls() !== known) [known, idleMs] = [kindsOfCalls(), 0];
-      else if (!isOtherComputing()) idleMs += LOOK_MS;
+      if (kindsOfCalls() !== knownKinds) {
+        knownKinds = kindsOfCalls();
+        idleMs = 0;
+      } else if (!isOtherComputing()) idleMs += LOOK_MS;
     }
     return isOver;
   }

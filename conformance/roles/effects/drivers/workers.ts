@@ -1,4 +1,7 @@
-/** Supervises the file's `worker` during one run: starts its instances, restarts one that ends, and knows which calls are theirs. */
+/**
+ * Supervises the file's `worker` during one run: starts its instances, restarts one that ends, and knows which calls are
+ * theirs.
+ */
 import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { signal } from '../../../../io/launch/tree.ts';
@@ -57,9 +60,8 @@ export class Workers {
   /** Without a name, it kills every instance. */
   async kill(only?: WorkerName): Promise<void> {
     const { deployment, log } = this.context;
-    const running = [...deployment.workers].filter(
-      ([name, { isKilled, process }]) => name === (only ?? name) && !isKilled && process.exit === undefined,
-    );
+    const named = [...deployment.workers].filter(([name]) => only === undefined || name === only);
+    const running = named.filter(([, { isKilled, process }]) => !isKilled && process.exit === undefined);
     for (const [name] of running) log.noteCrash('is killed', 'was killed', name);
     await Promise.all(running.map(([, program]) => program.kill()));
   }
@@ -85,12 +87,16 @@ export class Workers {
     this.supervise(name, program);
   }
 
+  /** Restarts this instance when it ends, for as long as the run lasts. */
   private supervise(name: WorkerName, program: Program): void {
     if (this.supervised.has(program)) return;
     this.supervised.add(program);
     const { until, time, events, now } = this.context;
     const [firstEvent, startedAt] = [events.length, now()];
-    /** Many workers end after so many jobs or minutes, and leave their next start to a supervisor. */
+    /**
+     * Many workers exit with 0 after some jobs or minutes, and leave their next start to a supervisor. Such a *retirement* is
+     * no crash.
+     */
     const hasRetired = () =>
       !program.isKilled &&
       program.exit?.code === 0 &&
@@ -107,21 +113,26 @@ export class Workers {
       .catch(() => {});
   }
 
-  /** A worker may crash on a fault. One that keeps crashing, or that crashes beside a server without any fault, cannot be tested. */
+  /**
+   * A worker may crash on a fault. One that keeps crashing, or that crashes beside a server without any fault, cannot be
+   * tested.
+   */
   private restart(name: WorkerName, ended: Program, hasRetired: boolean): void {
     const { spec, isFaultless, log, processes, provider, watchdog, time, deployment } = this.context;
     watchdog.throwIfHalted();
+    /** The report warns of each dead process that is still in `lasting`. So one that is not to blame is taken out. */
     if (hasRetired) {
       deployment.lasting.delete(ended);
       log.note(name, 'ends with 0');
     } else if (!ended.isKilled) {
       const how = `${ended.exit?.text}: ${ended.said}`;
-      /** To a watchdog of the worker, a long step of the clock looks like a machine that has stood still. */
+      /** The worker may have a watchdog of its own, which takes a long step of the clock for a hang and ends the process. */
       const isDueToClock = time?.isPassing === true && time.keeper.hasJustSkipped;
       if (isDueToClock) deployment.lasting.delete(ended);
-      const isSuspect = isFaultless && spec.server !== undefined;
-      const mayCrash = isDueToClock || (++this.crashes <= spec.limits.restarts && !isSuspect);
-      if (!mayCrash) {
+      else this.crashes++;
+      const isWithoutCause = isFaultless && spec.server !== undefined;
+      const isTolerated = isDueToClock || (this.crashes <= spec.limits.restarts && !isWithoutCause);
+      if (!isTolerated) {
         watchdog.halt(new CouldNotRun('target', `the ${name} ${how}`));
         return;
       }

@@ -67,6 +67,21 @@ export interface Access {
   readonly isInTransaction: boolean;
 }
 
+/** What a database or Redis has responded to a statement. */
+export interface StatementResponse {
+  /** In a few words, for a report: `UPDATE 1`, `nil`, `error 23505`. Code reads the other fields. */
+  readonly text: string;
+  /**
+   * - `ok`: the OK of MySQL, or the OK or 1 of Redis.
+   * - `nothing`: the nil or 0 of Redis.
+   * - `value`: the result of a SELECT, or any other value from Redis.
+   * - `lost`: a fault kept the response from the program. Only its `rowCount` is used then.
+   */
+  readonly kind: 'ok' | 'nothing' | 'value' | 'error' | 'lost' | 'other';
+  /** How many rows were selected or changed, if the server says so. */
+  readonly rowCount?: number;
+}
+
 /** Whether a call of the program could have got a fault. */
 export interface Exposure {
   /** The id of its fault point. It has none if it came while the harness was injecting no faults. */
@@ -135,6 +150,8 @@ export interface CallEvent extends Recorded {
   // Only of statements to the database or to Redis:
   readonly isStatement?: true;
   readonly access?: Access;
+  /** Set once the server has responded. */
+  response?: StatementResponse;
   /** The worker sends it also while it has no job: to poll, to wait for one, or as a heartbeat. It gets no fault. */
   readonly isRoutine?: boolean;
   /** It has found a lock taken. The lock `lasts` if it never expires, and `lapses` if the harness then lets it expire. */

@@ -17,12 +17,18 @@ export const isSql = (record: Effect): boolean => routeOf(record, 'list')?.sql !
 
 /** `from` and `to` are the times at which the reading began and ended. */
 export interface Sighting extends Span {
-  /** What the record says for each order, as text. An invariant has one value, under the empty name. */
-  readonly values: ReadonlyMap<string, string>;
+  /** What the record says for each order. An invariant has one value, under the empty name. */
+  readonly values: ReadonlyMap<string, SightedValue>;
 }
 
-/** The value of an invariant without `unchangedAfter` in a sighting. */
-export const INVARIANT_IS = { kept: 'true', broken: 'broken' } as const;
+export interface SightedValue {
+  /** For a report, such as "2 (paid, paid)". The record has changed between two sightings if their texts differ. */
+  readonly text: string;
+  /** Only of a book or a list. */
+  readonly itemCount?: number;
+  /** Only of an invariant without `unchangedAfter`. */
+  readonly isBroken?: boolean;
+}
 
 /** An invariant holds if its query finds nothing. */
 export const isNothing = (value: unknown): boolean =>

@@ -1,11 +1,9 @@
 /**
  * What a statement to a database or to Redis has done: whether it found a row, failed, or was rolled back. The `label` of a call is
- * the text of the statement, and its `reply` is the server's response in short, such as `UPDATE 1`, `OK 0` or `nil`.
+ * the text of the statement, and its `response` is what the proxy has read from the server.
  */
-import { type CallEvent, callsIn, type Event, isCrash } from './events.ts';
+import { type CallEvent, callsIn, type Event, isCrash, type StatementResponse } from './events.ts';
 
-/** How PostgreSQL and MySQL report the number of rows. */
-const ROW_COUNT = /\b(?:SELECT|UPDATE|DELETE|MERGE|INSERT 0|OK) (\d+)$/;
 /** Many programs send this at every start, so it does not count as a write. */
 const CREATE_IF_MISSING = /^create [a-z ]+ if not exists [^;]*$/i;
 /** A rollback of the whole transaction: not to a savepoint, and not of a prepared one. */
@@ -16,30 +14,32 @@ const PREPARE = /^prepare transaction/i;
 const DECIDES_PREPARED = /^(commit|rollback) prepared/i;
 /** The commands of Redis that may find nothing to do, such as `SET … NX` on a key that exists. */
 const CONDITIONAL_COMMAND = /NX\b|^SADD|^[LR]POP/;
-/** What they then respond. */
-const NOTHING_IN_REDIS = /^(nil|0)\b/;
 
-function rowsText(count: string): string {
-  if (count === '0') return 'no row';
-  return count === '1' ? '1 row' : `${count} rows`;
+function rowsText(count: number): string {
+  if (count === 0) return 'no row';
+  return count === 1 ? '1 row' : `${count} rows`;
 }
 
 /** The server's response, with a number of rows in words. It is empty if it only echoes the statement. */
-export function responseText({ reply, access }: CallEvent): string {
-  if (access === undefined) return reply;
-  const echoes = access.kind === 'commit' ? ['COMMIT', 'OK 0'] : ['ROLLBACK'];
-  if (echoes.includes(reply)) return '';
-  return reply.replace(ROW_COUNT, (_, count: string) => rowsText(count));
+export function responseText({ reply, response, access }: CallEvent): string {
+  if (access === undefined || response === undefined) return reply;
+  const isPlainOk = response.kind === 'ok' && response.rowCount === 0;
+  const isEcho = access.kind === 'commit' ? reply === 'COMMIT' || isPlainOk : reply === 'ROLLBACK';
+  if (isEcho) return '';
+  return response.rowCount === undefined ? reply : reply.replace(response.text, rowsText(response.rowCount));
 }
 
-const hasNoRows = ({ reply }: CallEvent): boolean => ROW_COUNT.exec(reply)?.[1] === '0';
+const hasNoRows = ({ response }: CallEvent): boolean => response?.rowCount === 0;
 
 /** It has found or changed no row, or no key. */
-export const hasFoundNothing = (call: CallEvent): boolean => hasNoRows(call) || NOTHING_IN_REDIS.test(call.reply);
+export const hasFoundNothing = (call: CallEvent): boolean => hasNoRows(call) || call.response?.kind === 'nothing';
 
 /** The database says that it has inserted, updated or deleted rows. */
-export const hasChangedRows = (call: CallEvent): boolean =>
-  call.access?.kind === 'write' && !call.reply.startsWith('SELECT') && ROW_COUNT.test(call.reply) && !hasNoRows(call);
+export const reportsChangedRows = ({ kind, rowCount = 0 }: StatementResponse): boolean =>
+  kind !== 'value' && rowCount > 0;
+
+export const hasChangedRows = ({ access, response }: CallEvent): boolean =>
+  access?.kind === 'write' && response !== undefined && reportsChangedRows(response);
 
 /** Two statements name one table. */
 export const shareTable = (a: CallEvent, b: CallEvent): boolean =>
@@ -52,9 +52,12 @@ export const isBookkeeping = ({ access, label }: CallEvent): boolean =>
 export const isWrite = ({ access, label }: CallEvent): boolean =>
   (access?.kind === 'write' && !CREATE_IF_MISSING.test(label)) || DECIDES_PREPARED.test(label);
 
-/** It never reached the server, or it got an error. The database proxies record an error as "error" with its code. */
-export const hasFailed = ({ reply, fault }: CallEvent): boolean =>
-  fault === 'serialization-failure' || fault === 'kill-before' || fault === 'request-lost' || reply.startsWith('error');
+/** It never reached the server, or it got an error. */
+export const hasFailed = ({ response, fault }: CallEvent): boolean =>
+  fault === 'serialization-failure' ||
+  fault === 'kill-before' ||
+  fault === 'request-lost' ||
+  response?.kind === 'error';
 
 /** The commit, rollback or prepare that follows a statement on its connection. */
 export function endOfTransaction(call: CallEvent, events: readonly Event[]): CallEvent | undefined {

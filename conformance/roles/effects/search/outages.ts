@@ -1,4 +1,7 @@
-/** If a program's retries outlast the usual outage, its schedule is played again with a long one, so that the program gives up. */
+/**
+ * The faults `down` and `deaf` are outages of a provider, and end after some tries or some time. A patient program just retries
+ * until then, so its code for giving up never runs. Such a schedule is therefore run a second time, with a much longer outage.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { longOutageOf, usualOutageOf } from '../file/outages.ts';
 import type { Spec } from '../file/spec.ts';
@@ -7,18 +10,35 @@ import type { Run } from './run.ts';
 
 type Play = (part: Part) => Promise<Run | undefined>;
 
-/** Only a single fault is played again. A stored schedule needs nothing for it, since its replay comes this way too. */
+/**
+ * Runs the schedule, and runs it again with the long outage if that is called for. The replay of a stored failure also goes through
+ * this function, so a stored schedule need not say which outage it had.
+ */
 export async function playOutlastingRetries(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const usual = await play(part);
-  const [only, ...others] = part.schedule;
-  const hasPassed = usual?.broken.length === 0 && usual.unjudged === null;
-  if (!hasPassed || usual.hasOutlastedOutage !== true || only === undefined || others.length > 0) return usual;
-  if (isDeepStrictEqual(longOutageOf(spec, only.fault), usualOutageOf(spec))) return usual;
+  if (usual === undefined || !needsLongOutage(usual, part, spec)) return usual;
 
   const long = await play({ ...part, isOutageLong: true });
-  /** The limits of a run are meant for the usual outage, so a program that reaches one in the long outage is not blamed. */
-  if (long === undefined || long.unjudged !== null || long.harms.some(({ rule }) => rule === 'EFFECT-ENDS'))
-    return usual;
+  if (long === undefined || long.unjudged !== null) return usual;
+  /**
+   * The limits on time and calls are meant for the usual outage, so a program that reaches one in the long outage is not
+   * blamed.
+   */
+  const hasReachedLimit = long.harms.some(({ rule }) => rule === 'EFFECT-ENDS');
+  if (hasReachedLimit) return usual;
   if (long.broken.length > 0) return long;
+  /**
+   * Both have passed. Only the long run can tell whether to warn that the program never gave up, and the rules were exercised
+   * by both.
+   */
   return { ...usual, warnings: long.warnings, exercised: [...(usual.exercised ?? []), ...(long.exercised ?? [])] };
+}
+
+/** The outage was the schedule's only fault, the program passed by outlasting it, and the file's limits allow a longer one. */
+function needsLongOutage(usual: Run, { schedule }: Part, spec: Spec): boolean {
+  const [outage, ...otherFaults] = schedule;
+  if (outage === undefined || otherFaults.length > 0) return false;
+  const hasPassed = usual.broken.length === 0 && usual.unjudged === null;
+  if (!hasPassed || usual.hasOutlastedOutage !== true) return false;
+  return !isDeepStrictEqual(longOutageOf(spec, outage.fault), usualOutageOf(spec));
 }

@@ -6,7 +6,8 @@ import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { mayResolveLater, type Violation } from '../check/check.ts';
 import { whereOf } from '../drivers/items.ts';
-import { askForMeaning, doubtfulSuccess } from '../drivers/response-meanings.ts';
+import { askForMeaning } from '../drivers/response-meanings.ts';
+import { doubtfulSuccess } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { type History, recordIn, snapshotAt } from '../history/history.ts';
 

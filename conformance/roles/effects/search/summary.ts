@@ -11,7 +11,7 @@ import { withClockStepsJoined, withoutQueries } from '../advice/shown-events.ts'
 import { check, type Violation } from '../check/check.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
 import type { Recording } from '../drivers/driver.ts';
-import { usualAnswersIn } from '../drivers/response-meanings.ts';
+import { usualAnswersIn } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { type CallEvent, callsIn, changesIn } from '../history/events.ts';
 import type { History } from '../history/history.ts';

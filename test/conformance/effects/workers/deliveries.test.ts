@@ -70,6 +70,6 @@ test.each([
   ['call pay(?)', true],
   ['update orders set paid = ?', false],
 ])('if MySQL answers "%s" with no row, that it has written is %s', (label, expected) => {
-  const statement = command(label, { to: 'database', reply: 'OK 0' });
+  const statement = command(label, { to: 'database', response: { kind: 'ok', text: 'OK 0', rowCount: 0 } });
   expect(hasWritten(statement, [statement])).toBe(expected);
 });
