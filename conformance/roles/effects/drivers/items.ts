@@ -73,7 +73,7 @@ function lookUpStateWords(path: Path, list: Route, items: readonly unknown[], lo
     .filter((item) => stateIn(list, item) === undefined)
     .flatMap((item) => asText(pointedAt(item, pointer)) ?? []);
   for (const state of STATES) {
-    const changesCount = state !== 'gone';
+    const affectsCount = state !== 'gone';
     for (const [index, word] of (list[state] ?? []).entries()) {
       const meant = unlistedWords.find((each) => each === String(word)) ?? misspeltName(String(word), unlistedWords);
       const notSeen = `no item of "list" was ${JSON.stringify(word)}`;
@@ -81,8 +81,8 @@ function lookUpStateWords(path: Path, list: Route, items: readonly unknown[], lo
         lookups.find([...path, state]);
         lookups.find([...path, state, index]);
       } else if (meant !== undefined) {
-        lookups.miss([...path, state, index], `${notSeen}; the nearest is "${meant}"`, changesCount);
-      } else if (unlistedWords.length > 0 && changesCount) {
+        lookups.miss([...path, state, index], `${notSeen}; the nearest is "${meant}"`, affectsCount);
+      } else if (unlistedWords.length > 0 && affectsCount) {
         lookups.miss([...path, state], `${notSeen}, and one was "${unlistedWords[0]}", which counts as gone`, false);
       }
     }

@@ -141,7 +141,7 @@ export class Meeting {
     await context.races.withWorkerPaused(async () => {
       const outcome = await session.sendOnce(tested, 'do');
       if (outcome !== 'ok' && tested.isPending !== true) return;
-      this.endTestedIfThrough();
+      this.noteEndOfTestedAction();
       this.rivalEnded = this.sendRival()?.catch(() => {});
       await this.rivalEnded;
     });
@@ -201,7 +201,7 @@ export class Meeting {
   /** Runs the rival to its end, or until it seems to wait for the call that is held. */
   private async runRival({ label: heldLabel, worker }: Arrival): Promise<void> {
     const { context, clients } = this;
-    this.endTestedIfThrough();
+    this.noteEndOfTestedAction();
     const sent = this.sendRival();
     if (sent === undefined) return;
     this.rivalEnded = sent.catch(() => {});
@@ -221,7 +221,7 @@ export class Meeting {
    * cancels the pending job, the client is through with the tested action. The history then has the two in sequence, and not as
    * overlapping.
    */
-  private endTestedIfThrough(): void {
+  private noteEndOfTestedAction(): void {
     const { tested } = this;
     const { planned } = this.points;
     const cancelsJob =
