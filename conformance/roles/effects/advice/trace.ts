@@ -203,12 +203,13 @@ function momentsOfCall(
   const takingEffect = { ...atReceiver, at: doneAt(call), result: effects, changed: marksOf(changes) };
 
   const fate = fateOfResponse(call);
-  const hasResponse = isRequest ? call.reply !== NO_REPLY : fault === null || fate === 'arrives';
+  /** A call that is merely unanswered has no `fate`, but its row still stands at its end. One that a fault has broken off does not. */
+  const endsWithResponse = isRequest ? call.reply !== NO_REPLY : fault === null || fate === 'arrives';
   const responding = {
     ...atReceiver,
-    at: hasResponse ? Math.max(doneAt(call), endOf(call)) : doneAt(call),
+    at: endsWithResponse ? Math.max(doneAt(call), endOf(call)) : doneAt(call),
     result: joined([isRequest ? '' : faultText, responseText(call)]),
-    reply: isRequest && !hasResponse ? undefined : fate,
+    reply: isRequest && !endsWithResponse ? undefined : fate,
     changed: isRequest ? marks : [],
   };
   return effects === '' ? [sending, responding] : [sending, takingEffect, responding];

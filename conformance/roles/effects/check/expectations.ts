@@ -89,15 +89,20 @@ function expectedAmong(
     const mayBeReleased = only === 'held' && refusal !== undefined && refusal.verb !== 'abort';
     return mayBeReleased ? 'uncommitted' : only;
   }
-  /** A refused commit promises something even if the outcome of another request, such as the abort after it, is unclear. */
+  /** A refused commit promises that the effect is not applied, even if the outcome of the abort after it is unclear. */
   if (hasUnclearOperation && refusal?.verb !== 'commit') return 'open';
-  if (!possible.has('stands')) return 'uncommitted';
-  return possible.has('held') ? 'open' : 'settled';
+  const [mayBeApplied, mayBeHeld] = [possible.has('stands'), possible.has('held')];
+  if (mayBeApplied && mayBeHeld) return 'open';
+  /** It is either applied or reverted, or else it is either held or reverted. */
+  return mayBeApplied ? 'settled' : 'uncommitted';
 }
 
 /** Whether a success rules out that an operation without a clear outcome takes effect after all. */
 function rulesOut(success: Operation, unclear: Operation, claimOfSuccess: State): boolean {
-  /** A resource never goes back in its life cycle, and has only one decision: a successful abort rules out prepare and commit. */
+  /**
+   * For different verbs, `precedes` compares their stages in the life cycle: prepare, then commit or abort, then undo. A success
+   * rules out its own stage and all before it. So after a successful abort, neither a prepare nor a commit may take effect.
+   */
   if (success.verb !== unclear.verb) return !precedes(success, unclear);
   /** Of two actions, only a successful undo rules out an earlier one that was left pending. */
   return unclear.isPending === true && claimOfSuccess === 'gone' && precedes(unclear, success);
@@ -109,7 +114,10 @@ function isUnpredictable(effect: string, operations: readonly Operation[], spec:
   const successes = operations.filter((operation) => isRelevant(operation) && hasSucceeded(operation));
   const isOverridden = (operation: Operation) => successes.some((each) => !each.isRepeat && precedes(operation, each));
   return operations.some((operation) => {
-    /** A request for the effect may have been refused only because a webhook was late. That webhook may then still make it. */
+    /**
+     * The webhook of `checkout` is withheld, so `confirm`, which makes the effect, is refused. When that webhook arrives, the program
+     * may still make the effect. Here `operation` is `checkout`, which claims nothing about the effect itself.
+     */
     const mayActByWebhook = operation.hasLateWebhooks === true && !isRelevant(operation) && successes.length === 0;
     if (mayActByWebhook) return true;
     if (wasRefused(operation)) return false;

@@ -6,6 +6,7 @@ import { placeholdersIn } from '../../../../io/values.ts';
 import type { Lookups, Path } from '../file/lookups.ts';
 import { keptNamesOf, type Spec } from '../file/spec.ts';
 import { changesIn, type Event } from '../history/events.ts';
+import { reportsChangedRows } from '../history/statements.ts';
 
 export interface ScheduledJob {
   readonly name: string;
@@ -26,11 +27,14 @@ export function jobsOf(spec: Spec): readonly ScheduledJob[] {
     : [...actions, { name: 'recover', place: ['recover'], command: spec.recover }];
 }
 
-export const isChange = (event: Event): boolean =>
-  changesIn(event).length > 0 ||
-  (event.type === 'call' &&
-    event.isStatement === true &&
-    /^((INSERT 0|UPDATE|DELETE|MERGE|OK) [1-9]|OK$|1$)/.test(event.reply));
+/** Whether a provider, a database or Redis has changed something. */
+export function isChange(event: Event): boolean {
+  if (changesIn(event).length > 0) return true;
+  const response = event.type === 'call' ? event.response : undefined;
+  if (response === undefined || response.kind === 'lost') return false;
+  const isOkWithoutCount = response.kind === 'ok' && response.rowCount === undefined;
+  return isOkWithoutCount || reportsChangedRows(response);
+}
 
 /** To read a database of SQLite changes its `-shm`. */
 function filesIn(dir: string): string {

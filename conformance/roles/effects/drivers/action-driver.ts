@@ -23,7 +23,7 @@ import { type Attempt, ClientPool } from './client-pool.ts';
 import { mayRepeat } from './concurrent-requests.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
 import type { Scope } from './fault-points.ts';
-import { hasWorker, needsIdleReading, takeIdleReading } from './idle-reading.ts';
+import { mayRepairInBackground, needsIdleReading, takeIdleReading } from './idle-reading.ts';
 import { Meeting } from './meeting.ts';
 import { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
@@ -103,7 +103,9 @@ export class ActionDriver implements Driver {
     const { context, session, clients, tested, meeting } = this;
     const { spec, time, provider } = context;
     const hasEarlierRequests = tested.effect.after.length + spec.given.length > 0;
-    if (hasEarlierRequests && time?.at('request', ['a pause'], tested.effect)) await meeting.letCustomerWait();
+    /** `at` makes this place a point for the fault `time-passes`, and says whether the schedule has that fault here. */
+    const isPauseDue = hasEarlierRequests && time?.at('request', ['a pause'], tested.effect);
+    if (isPauseDue) await meeting.letCustomerWait();
     await meeting.sendBeforeIfDue();
     if (!clients.begin(tested)) return;
 
@@ -213,7 +215,8 @@ export class ActionDriver implements Driver {
     const { context } = this;
     const { repairMs } = context.spec.limits;
     if (context.spec.worker !== undefined) return this.session.awaitWorker();
-    if (!hasWorker(context) && !context.isHurried) return;
+    /** A hurried run has skipped the usual wait for an idle server. If it has a violation, it makes up for that wait once. */
+    if (!mayRepairInBackground(context) && !context.isHurried) return;
     const deadline = preciseTime() + repairMs;
     while ((await this.violationsNow()).some(({ rule }) => rule !== 'SAGA-DOUBLE')) {
       if (preciseTime() > deadline)

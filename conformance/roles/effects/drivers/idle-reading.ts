@@ -27,7 +27,7 @@ export const needsIdleReading = (context: RunContext): boolean =>
  * Whether something may yet make a repair: the file's worker, or a server that has called a provider or met a fault in the
  * background.
  */
-export function hasWorker({ spec, events }: RunContext): boolean {
+export function mayRepairInBackground({ spec, events }: RunContext): boolean {
   const background = callsIn(events).filter(({ phase }) => phase === 'background');
   return spec.worker !== undefined || background.some(({ fault, isStatement }) => fault !== null || !isStatement);
 }
@@ -85,7 +85,7 @@ async function readAfterRepairs(
 
   let idle = await readNow();
   const deadline = context.now() + spec.limits.repairMs;
-  while (needsRepair(idle) && hasWorker(context) && context.now() < deadline) {
+  while (needsRepair(idle) && mayRepairInBackground(context) && context.now() < deadline) {
     await process.awaitIdle();
     idle = await readNow();
   }

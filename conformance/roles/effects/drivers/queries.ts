@@ -22,7 +22,7 @@ import type { Session } from './session.ts';
 const LOGGED_OUT = [302, 303, 401, 403];
 /** The file does not mark its login, so that step is recognized by its path. */
 const LOGIN = /log.?in|sign.?in/i;
-/** Once the server has turned a query away, further steps are taken for a login. */
+/** Once the server has turned a query away, steps with these paths count as a login too. */
 const POSSIBLE_LOGIN = /log.?in|sign.?in|auth(ent|\b)|token|session/i;
 const REGISTRATION = /regist|sign.?up/i;
 

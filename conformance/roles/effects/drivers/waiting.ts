@@ -47,7 +47,8 @@ export async function awaitRival(
   const { rivalMs, runMs } = context.spec.limits;
   const firstEvent = events.length;
   const began = context.now();
-  const heldCalls = time?.keeper.held;
+  /** The first request is held for the whole wait. Time may pass although it is, but not while a further call is held. */
+  const heldCount = time?.keeper.held;
   const callsSoFar = () => callsIn(events.slice(firstEvent));
 
   /**
@@ -70,10 +71,10 @@ export async function awaitRival(
   while (context.now() - progress.at < rivalMs) {
     await Promise.race([over, context.pause(POLL_MS)]);
     if (isOver || context.signal.aborted || (await deployment.isBlocked())) break;
-    await time?.keeper.wait(CLOCK_STEP_MS, heldCalls);
+    await time?.keeper.wait(CLOCK_STEP_MS, heldCount);
     const isStarting = isCommandStarting();
     const kindsOfCalls = new Set(callsSoFar().map(({ label }) => label)).size;
-    /** The first request is held meanwhile, and must not be taken for a hang. */
+    /** A slow start may outlast the time limit of the held request, so that limit begins anew. */
     if (isStarting) context.disturbed(0);
     if (isStarting || kindsOfCalls > progress.kindsOfCalls) progress = { at: context.now(), kindsOfCalls };
   }

@@ -95,8 +95,9 @@ function unpaidPage({ isFaultless, provider }: RunContext, { text }: Violation):
 }
 
 /**
- * An effect is missing without any fault, while its list has items that were left out only because they name no order. Unless
- * another run finds an item that does, the file needs a `where`, and the program is not blamed.
+ * An effect is missing without any fault, while its list has items that were left out only because they name no order. Then the
+ * file needs a `where`. This is reported as a decisive miss, so the search neither passes nor blames the program. `lookups` drops
+ * the miss if another run finds an item that names its order.
  */
 export function reportUnnamedItems({ lookups }: RunContext, history: History, violations: readonly Violation[]): void {
   if (!history.isFaultless) return;
