@@ -25,18 +25,25 @@ test.each(EXPECTED_OF_MAIL)('mail: $mutant', async ({ mutant, breaks }) => {
   expect(brokenIn(cases, true)).toEqual(breaks);
 });
 
+/** Five mutants share one thread, so on a busy machine the slowest takes more than the usual limit. */
+const TIMEOUT_MS = 1_800_000;
+
 /** Some of them wait more than they work. */
-test.concurrent.each(EXPECTED)('$mutant', async ({ mutant, breaks }) => {
-  const { cases } = await suiteOn([mutant]);
-  const [broken, allowed] = [brokenIn(cases, true), withImplied(breaks)];
-  note(mutant, breaks, cases);
-  expect(broken, 'what the row names').toEqual(expect.arrayContaining([...breaks]));
-  expect(
-    broken.filter((label) => !allowed.includes(label)),
-    'what does not follow',
-  ).toEqual([]);
-  expect(erredIn(cases)).toEqual([]);
-});
+test.concurrent.each(EXPECTED)(
+  '$mutant',
+  async ({ mutant, breaks }) => {
+    const { cases } = await suiteOn([mutant]);
+    const [broken, allowed] = [brokenIn(cases, true), withImplied(breaks)];
+    note(mutant, breaks, cases);
+    expect(broken, 'what the row names').toEqual(expect.arrayContaining([...breaks]));
+    expect(
+      broken.filter((label) => !allowed.includes(label)),
+      'what does not follow',
+    ).toEqual([]);
+    expect(erredIn(cases)).toEqual([]);
+  },
+  TIMEOUT_MS,
+);
 
 test('kills.json names a case that kills each of them', () => kills.check());
 
