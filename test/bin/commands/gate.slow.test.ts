@@ -190,7 +190,7 @@ it('asks for the runs of its own job', () => {
   expect(gate(records(), { FINALITY_JOB: 'today' }).code).toBe(0);
 });
 
-it('finds the record of a user who may not write into .finality', () => {
+fullTest('finds the record of a user who may not write into .finality', () => {
   const [record = ''] = records();
   renameSync(join(cwd, record), join(cwd, 'good.ndjson'));
   rmSync(join(cwd, '.finality'), { recursive: true });

@@ -13,7 +13,7 @@ import { COORDINATOR_RULES } from '../../../model/composite/coordinator-rules.ts
 import { mutation, mutationsOf } from '../../../model/composite/mutations.ts';
 import { CLAUSES } from '../../../model/registry/index.ts';
 import { AT_A_COORDINATOR, type Breach } from '../../../scripts/coordinator-coverage.ts';
-import { IS_FULL } from '../../level.ts';
+import { IS_FULL, sample } from '../../level.ts';
 import { REASON_OF } from './reasons.ts';
 
 async function run(name: string, only?: readonly string[]) {
@@ -37,7 +37,7 @@ test.each([
   ['builtin:reference', CASES],
   ['builtin:reference+ticks', SOME],
   [`module:${starter('coordinator.ts')}`, SOME],
-  [`stdio:python3 '${starter('coordinator.py')}'`, SOME],
+  [`stdio:python3 '${starter('coordinator.py')}'`, sample(SOME, 4)],
 ])('passes the named cases: %s', async (name, ids) => {
   const { cases, coverage } = await run(name, ids);
   const others = cases.filter(({ verdict }) => verdict.verdict !== 'passed');

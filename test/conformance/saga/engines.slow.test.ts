@@ -62,8 +62,8 @@ function outputOf(text: string): string {
   return ran?.output ?? '';
 }
 
-/** Bundling the workflow for Temporal takes twice as long as both other tests. */
-test.each(['dbos', 'restate', ...fullRows(['temporal'] as const)] as const)(
+/** DBOS needs no server but PostgreSQL, so it is the cheapest. */
+test.each(['dbos', ...fullRows(['restate', 'temporal'] as const)] as const)(
   '%s: killed after the payment it pays twice, unless the provider remembers keys or the saga is written right',
   { timeout: byLevel({ run: 600_000, full: 1_800_000 }) },
   (engine) =>

@@ -10,6 +10,7 @@ import { Trial } from '../../../conformance/roles/sink/trial.ts';
 import { SINK_REASONS } from '../../../properties/results/reasons/sink.ts';
 import { evidenceOfCase, evidenceOfFound } from '../../../reports/evidence.ts';
 import { type Explanation, explain } from '../../../reports/explanation/index.ts';
+import { fullTest } from '../../level.ts';
 import { caughtBy, faultsOf, faultySink } from './model-written-sinks.ts';
 import { searchOf, suiteOf } from './suite.ts';
 
@@ -122,7 +123,7 @@ test('the steps show the second crash', async () => {
   expect(keySteps.filter(({ kind }) => kind === 'crash')).toHaveLength(2);
 });
 
-test('no call or answer of the reference is taken for a misstep, in any case', async () => {
+fullTest('no call or answer of the reference is taken for a misstep, in any case', async () => {
   const missteps: string[] = [];
   const { end } = Trial.prototype;
   const spy = vi.spyOn(Trial.prototype, 'end').mockImplementation(function (this: Trial) {
@@ -134,4 +135,4 @@ test('no call or answer of the reference is taken for a misstep, in any case', a
   expect(spy.mock.calls.length).toBeGreaterThanOrEqual(cases.length);
   spy.mockRestore();
   expect(missteps).toEqual([]);
-}, 120_000);
+});

@@ -92,7 +92,7 @@ describe.skipIf(server === undefined)(title, () => {
     throw new Error('the worker had ended before it could be stopped');
   }
 
-  it('a campaign with 3 workers of which 2 are killed loses and repeats nothing', async () => {
+  fullTest('a campaign with 3 workers of which 2 are killed loses and repeats nothing', async () => {
     const database = await postgres.create('killed');
     const plan = [strict, '--runs', '16000', '--seed', 'queue'];
     const first = await begin([...COMMAND, 'campaign', 'enqueue', ...plan], database).ended;
