@@ -14,7 +14,7 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
   ['docs/your-own-protocol.md', '', 'test/your-own-protocol.full.test.ts runs it, and compares all that it prints'],
   ['docs/campaigns.md', '', 'needs a PostgreSQL server and several machines; test/runs/queue has a server of its own'],
   ['docs/ci.md', '', 'needs a repository with a sink; test/bin/commands/gate.slow.test.ts takes the same steps'],
-  ['docs/engines.md', '', 'needs the servers of the engines; test/conformance/saga/engines.slow.test.ts starts them'],
+  ['docs/engines.md', '', 'needs the servers of the engines; test/conformance/saga/engines.full.test.ts starts them'],
   [
     'docs/sidecar.md',
     '',
@@ -32,7 +32,7 @@ const isLeftOut = (page: string) => (commands: string) =>
   NOT_RUN.some(([of, start]) => of === page && commands.startsWith(start));
 
 /** These run on every change: one tutorial, and the pages whose commands take seconds. */
-const SHORT = ['docs/tutorials/application.md', 'docs/traces.md', 'docs/recovery.md'];
+const SHORT = ['docs/tutorials/party.md', 'docs/traces.md', 'docs/recovery.md'];
 
 const docs = readdirSync(new URL('../docs', import.meta.url), { recursive: true, encoding: 'utf8' });
 const pages = [

@@ -65,7 +65,7 @@ const records = (): readonly string[] =>
     .map((name) => join('.finality', 'runs', name));
 const gate = (runs = records(), variables = {}) => finality(['gate', ...runs, '--policy', 'policy.json'], variables);
 
-it('keeps the run that failed beside a repeat that did not, until the build is another one', () => {
+fullTest('keeps the run that failed beside a repeat that did not, until the build is another one', () => {
   expect(finality(TEST, { DB: 'postgres' }).code).toBe(0);
   expect(records(), 'equal runs are one record').toHaveLength(1);
   expect(gate().code).toBe(0);
@@ -86,7 +86,7 @@ it('finds what --events wrote over', () => {
   expect(gate(['run.ndjson']).code).toBe(1);
 });
 
-it('finds a failure among records of several machines that were unpacked over each other, in whatever order', () => {
+fullTest('finds a failure among records of several machines that were unpacked over each other, in whatever order', () => {
   const machines = ['mysql', 'postgres', 'mysql'].map((DB, at) => {
     rmSync(join(cwd, '.finality'), { recursive: true, force: true });
     expect(finality(TEST, { DB }).code).toBe(DB === 'mysql' ? 1 : 0);

@@ -41,7 +41,7 @@ test('the reference is proved, and every format has its record', () => {
   expect(run('report proof --format html').out).toContain('invariant: log COMMIT');
 });
 
-test('a property that never comes up does not count as passed, and a change that never does is named', () => {
+fullTest('a property that never comes up does not count as passed, and a change that never does is named', () => {
   const { code, out } = run('prove --allow none --draft', file('examples/drafts/hold-escalation.ts'));
   expect(code).toBe(0);
   expect(out).toMatch(/Cross-check +300 seeded runs under the same faults/);
@@ -68,7 +68,7 @@ test('a protocol of your own is proved, with a record that a policy can require'
   own.remove();
 });
 
-test('a policy requires the proof, and notices one with fewer faults', () => {
+fullTest('a policy requires the proof, and notices one with fewer faults', () => {
   const own = folder();
   const gate = () => own.finality('gate .finality/runs --policy policy.json'.split(' '));
   own.finality('prove --allow child-crash,refusal'.split(' '));

@@ -18,7 +18,6 @@ function finality(...args: readonly string[]) {
 
 const FAULTY = ['test', 'sink', 'builtin:reference+releasesByTimer'];
 
-/** On every change, kill-and-merge.slow.test.ts adds up the shards of a search beside cases. */
 fullTest('the shards of a search add up to the search of one machine', () => {
   const asked = [...FAULTY, '--search-only', '--runs', '24', '--max-failures', '1'];
   const whole = finality(...asked, '--json');

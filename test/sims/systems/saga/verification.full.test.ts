@@ -70,7 +70,7 @@ describe('every schedule of a saga', () => {
     },
   );
 
-  /** On every change, `mutants.slow.test.ts` finds each of them in seeded runs. */
+  /** `mutants.full.test.ts` finds each of them in seeded runs. */
   it.each(SAGA_MUTATIONS)('shows $id', ({ id, example, caughtBy }) => {
     const bounds = { ...NO_MISHAPS, cancellations: 1, ...NEEDED[id] };
     const result = verified(`saga-reference+${id}`, example, false, bounds);

@@ -85,7 +85,7 @@ test('every example has a row', () => {
   const files = readdirSync(EXAMPLES, { recursive: true, encoding: 'utf8' }).filter(
     (file) => isExample.test(file) && !file.includes('node_modules'),
   );
-  /** test/drafts/changes.slow.test.ts simulates the changes. */
+  /** test/drafts/changes.full.test.ts simulates the changes. */
   const drafts = [...DRAFTS.map(({ name }) => name), ...CHANGES.map(({ file }) => file)];
   const rows = [...DOCUMENTS.map(({ file }) => file), ...drafts.map((name) => `drafts/${name}.ts`)];
   expect(files.toSorted()).toEqual(rows.toSorted());
