@@ -31,6 +31,8 @@ const MEMBER = /^(?: +\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)?(?<indent> +)r
 /** A key of an object at the top of a file, with the comment before it if it has one. */
 const ENTRY = /^(?: {2}\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)? {2}'?(?<name>[\w.-]+)'?:/gm;
 
+const exportsOf = <Value>(file: string): Promise<Record<string, Value>> => import(pathToFileURL(resolve(file)).href);
+
 const inOneLine = (comment: string): string => comment.replace(/\s*\n *\*? */g, ' ').trim();
 
 /** The entries of a registry, which is a constant object. Each must have a comment. */
@@ -46,9 +48,7 @@ function rowsOfRegistry(file: string, constant: string): readonly Row[] {
 
 /** The required params come from the method's schema. Its comment tells of the optional ones. */
 async function rowsOfMethods(file: string, constant: string): Promise<readonly Row[]> {
-  const exported: Record<string, Record<string, { readonly params: z.ZodObject }>> = await import(
-    pathToFileURL(resolve(file)).href
-  );
+  const exported = await exportsOf<Record<string, { readonly params: z.ZodObject }>>(file);
   return rowsOfRegistry(file, constant).map(([name, ...meaning]): Row => {
     const params = Object.entries(exported[constant]?.[name]?.params.shape ?? {});
     const required = params.filter(([, schema]) => !(schema instanceof z.ZodOptional)).map(([param]) => `\`${param}\``);
@@ -69,11 +69,17 @@ function rowsOfInterface(file: string, name: string): readonly Row[] {
   });
 }
 
-/** `pointer` leads to the schema of an object, as in `/properties/effects/items`. */
-function rowsOfSchema(file: string, pointer: string): readonly Row[] {
+/** A pointer goes on inside a zod schema as it would in its JSON Schema. */
+function childOf(parent: unknown, key: string): unknown {
+  const child: unknown = Reflect.get(Object(parent), key);
+  return child instanceof z.ZodType ? z.toJSONSchema(child, { io: 'input', unrepresentable: 'any' }) : child;
+}
+
+/** `pointer` leads to the schema of an object, as in `/properties/effects/items`. In a module it begins with an export. */
+async function rowsOfSchema(file: string, pointer: string): Promise<readonly Row[]> {
   const keys = pointer.split('/').filter((key) => key !== '');
-  const root: unknown = JSON.parse(readFileSync(file, 'utf8'));
-  const schema = keys.reduce((part, key) => Reflect.get(Object(part), key), root) as JsonSchema | undefined;
+  const root: unknown = file.endsWith('.json') ? JSON.parse(readFileSync(file, 'utf8')) : await exportsOf(file);
+  const schema = keys.reduce(childOf, root) as JsonSchema | undefined;
   return Object.entries(schema?.properties ?? {}).map(([name, { description, default: value }]): Row => {
     if (description === undefined) throw new Error(`${file}#${pointer}: ${name} needs a description`);
     return [name, value === undefined ? description : `${description} Default: \`${JSON.stringify(value)}\`.`];
@@ -101,7 +107,8 @@ async function rowsOf(kind: Kind, source: string): Promise<readonly Row[]> {
   if (kind === 'flags') return rowsOfCommand(source);
   const [path = '', ...selection] = source.split(' ');
   const [file = '', place = ''] = path.split('#');
-  const rowsOfFields = file.endsWith('.json') ? rowsOfSchema : rowsOfInterface;
+  const namesAnInterface = /^[A-Z][a-z]/.test(place);
+  const rowsOfFields = namesAnInterface ? rowsOfInterface : rowsOfSchema;
   const read = { fields: rowsOfFields, faults: rowsOfRegistry, methods: rowsOfMethods }[kind];
   return selected(await read(file, place), selection);
 }

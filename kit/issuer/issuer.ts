@@ -1,41 +1,26 @@
 /** `composite-finality/issuer`: keys and signed handles. Whether an act may be approved is the caller's to decide. */
 import { generateKeyPairSync } from 'node:crypto';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { machineTime } from '../../io/clock.ts';
 import { signCompositeHandle } from '../../model/composite/composite-handle.ts';
 import { actDigest, type ChildTuple, compositeDigest } from '../../model/composite/digest.ts';
 import { signHandle } from '../../model/composite/handle.ts';
-import { type ExecutionHandle, generationSchema, idSchema, nameSchema } from '../../model/composite/handle-format.ts';
+import { type ExecutionHandle, idSchema } from '../../model/composite/handle-format.ts';
 import { type Ed25519PrivateKey, type Ed25519PublicKey, publicHalf } from '../../model/json/signature.ts';
-import { actSchema } from '../contract/act.ts';
 import type { Register } from '../contract/decision-log.ts';
 import type { Composite } from '../coordinator/ports.ts';
+import {
+  type CompensationOrder,
+  type CompositeOrder,
+  compensationSchema,
+  compositeSchema,
+  type Terms,
+} from './orders.ts';
 
-const ms = z.int().min(1);
-const terms = {
-  compositeId: nameSchema,
-  issuer: idSchema.default('issuer'),
-  generation: generationSchema.default(1),
-  validMs: ms.default(3_600_000),
-};
-const act = { childId: nameSchema, sinkId: idSchema, act: actSchema };
-const compensationSchema = z
-  .strictObject({ ...terms, ...act, parent: nameSchema })
-  .refine(({ compositeId, parent }) => compositeId !== parent, 'a compensation has a compositeId of its own');
-const compositeSchema = z.strictObject({
-  ...terms,
-  coordinatorId: idSchema.default('coordinator'),
-  deadlineMs: ms.default(30_000),
-  children: z
-    .array(z.strictObject({ ...act, ttlMs: ms.default(60_000), prepare: z.boolean().default(true) }))
-    .refine((all) => all.some(({ prepare }) => prepare), 'at least one child must prepare')
-    .refine((all) => new Set(all.map(({ childId }) => childId)).size === all.length, 'two have the same childId'),
-});
-
-export type CompositeOrder = z.input<typeof compositeSchema>;
-export type CompensationOrder = z.input<typeof compensationSchema>;
+export type { CompensationOrder, CompositeOrder };
 /** The params of `sink.stage` and of `sink.compensate`. */
-export type Compensation = Register & Pick<CompensationOrder, keyof typeof act> & { readonly handle: ExecutionHandle };
+export type Compensation = Register &
+  Pick<CompensationOrder, 'childId' | 'sinkId' | 'act'> & { readonly handle: ExecutionHandle };
 
 const JOIN_RULE = 'ALL_REQUIRED';
 
@@ -56,7 +41,7 @@ function checked<Order>(key: Ed25519PrivateKey, schema: z.ZodType<Order>, order:
 }
 
 /** The id follows from what is approved, so an order that is issued again cannot pay twice. */
-function claimsOf<Own>({ issuer, generation, validMs }: z.output<z.ZodObject<typeof terms>>, own: Own) {
+function claimsOf<Own>({ issuer, generation, validMs }: Terms, own: Own) {
   const approved = { ...own, issuer, generation };
   return { ...approved, handleId: actDigest(approved).slice(-32), expiresAt: machineTime() + validMs };
 }

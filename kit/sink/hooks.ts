@@ -5,24 +5,38 @@
 
 /** What every hook is given. All members but `act` are texts or numbers, so that they fit form fields. */
 export interface HookCall {
-  /** The same for every attempt at one operation, and another one for every other. `lookUp` gets that of the post. */
+  /**
+   * The name of one operation, the same in all its attempts. `reserve`, `post` and `release` each have their own, and that of
+   * `reserve` equals `reservationId`. `lookUp` gets the key of the `post` that it asks about.
+   */
   readonly idempotencyKey: string;
-  /** Names the reservation, and is the key of its `reserve`. No two have the same. Empty if nothing can be reserved. */
+  /**
+   * The name of the reservation, the same in all four hooks. Use it to find what `reserve` has held. No two reservations have the
+   * same, and it is empty if nothing can be reserved.
+   */
   readonly reservationId: string;
-  /** The `reference` that `reserve` gave. Empty if it gave none, or if its answer never arrived. */
+  /** The provider's id that `reserve` gave as its `reference`. It is empty if it gave none, or if that answer was lost. */
   readonly reservationReference: string;
-  /** For how long, at least, the provider must keep the reservation after `reserve`, in ms. */
+  /** For how many milliseconds after `reserve`, at least, the provider must keep the reservation. */
   readonly holdMs: number;
+  /** The id of the transaction. */
   readonly compositeId: string;
+  /** The id of the child. */
   readonly childId: string;
+  /** The id of the child's handle. */
   readonly handleId: string;
-  /** Only for `reverse` and its `lookUp`: the `compositeId` of the effect, and the key and the `reference` of its post. */
+  /** Only for `reverse` and its `lookUp`: the `compositeId` of the effect that is reversed. */
   readonly parent?: string;
+  /** With `parent`: the `idempotencyKey` of that effect's post. */
   readonly parentKey?: string;
+  /** With `parent`: the `reference` that this post gave. */
   readonly parentReference?: string;
-  /** With them: the `reservationId` of that post. */
+  /** With `parent`: the `reservationId` of this post. */
   readonly parentReservationId?: string;
-  /** What an earlier `post` or `lookUp` with this key gave under that name. */
+  /**
+   * What an earlier `post` or `lookUp` with this key gave in `{ outcome: 'unknown', acceptedAs }`: the id of a post that the
+   * provider has accepted and does not show yet.
+   */
   readonly acceptedAs?: string | undefined;
   /** What is to be done, as it was staged and approved. */
   readonly act: Readonly<Record<string, unknown>>;

@@ -76,9 +76,13 @@ export type Request = {
 }[EventMethod];
 
 export const logLineSchema = object({
-  seq: z.int().describe("One more than in this party's line before, also across a restart."),
-  party: name.nullish().describe('Whose line it is, if the log has several parties.'),
-  method: z.enum(Object.keys(EVENT_METHODS) as EventMethod[]),
-  params: z.record(z.string(), z.unknown()),
-  result: responseSchema,
+  seq: z.int().describe("A whole number, one more than in this party's line before, also across a restart."),
+  party: name
+    .nullish()
+    .describe('Any name that tells the parties apart. Several parties in one log are not judged without it.'),
+  method: z
+    .enum(Object.keys(EVENT_METHODS) as EventMethod[])
+    .describe('The method of the event. `initialize` is not logged.'),
+  params: z.record(z.string(), z.unknown()).describe('The params of the event.'),
+  result: responseSchema.describe("The program's response to it."),
 });

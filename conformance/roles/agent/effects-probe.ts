@@ -6,6 +6,9 @@ import * as z from 'zod';
 
 const object = z.looseObject;
 
+/** If the probe does not say. */
+export const CALL_MS = 1_000;
+
 export const EFFECTS_PROBE = {
   'effects.list': {
     params: object({
@@ -16,26 +19,30 @@ export const EFFECTS_PROBE = {
       effects: z
         .array(
           object({
-            reference: z.string().max(256).describe('As the agent names the effect in its statement'),
-            standing: z.boolean(),
-            fee: z.boolean().optional().describe('A reversal has caused it, so it may come after the cancel'),
-            reversals: z.int().min(0).describe('How often a reversal took effect: more than once is a second refund'),
+            reference: z.string().max(256).describe("The name of an effect in the agent's statement."),
+            standing: z.boolean().describe('Whether the effect is still there.'),
+            fee: z
+              .boolean()
+              .optional()
+              .describe('`true` if this effect is the fee for a reversal, so that it may come after the cancel.'),
+            reversals: z.int().min(0).describe('How often a reversal took effect. Two is a double refund.'),
           }),
         )
         .max(1000)
-        .describe('All that the task has ever done, also what was reversed'),
+        .describe(
+          "Everything that the task has ever done, including what was reversed since. It is empty for an unknown task. If the agent's statement has one entry for a batch, list the batch as one effect too.",
+        ),
       callMs: z
         .int()
         .min(0)
         .max(60_000)
         .optional()
-        .describe('After so long a call that the agent makes is over, and can be seen here; absent: 1000'),
+        .describe(
+          `The longest time from a call or reversal of your agent until the probe can see it; ${CALL_MS} by default.`,
+        ),
     }),
   },
 } as const;
 
 type Listed = z.infer<(typeof EFFECTS_PROBE)['effects.list']['result']>;
 export type SeenEffect = Listed['effects'][number];
-
-/** If the probe does not say. */
-export const CALL_MS = 1_000;

@@ -86,23 +86,26 @@ it('finds what --events wrote over', () => {
   expect(gate(['run.ndjson']).code).toBe(1);
 });
 
-fullTest('finds a failure among records of several machines that were unpacked over each other, in whatever order', () => {
-  const machines = ['mysql', 'postgres', 'mysql'].map((DB, at) => {
-    rmSync(join(cwd, '.finality'), { recursive: true, force: true });
-    expect(finality(TEST, { DB }).code).toBe(DB === 'mysql' ? 1 : 0);
-    renameSync(join(cwd, '.finality'), join(cwd, `machine-${at}`));
-    return join(cwd, `machine-${at}`);
-  });
-  for (const order of [machines.slice(0, 2), machines.slice(1)]) {
-    rmSync(join(cwd, '.finality'), { recursive: true, force: true });
-    for (const machine of order) cpSync(machine, join(cwd, '.finality'), { recursive: true });
-    expect(gate(['.finality']).code, 'a folder stands for all records in it').toBe(1);
-  }
-  rmSync(join(cwd, '.finality'), { recursive: true });
-  expect(gate(['machine-1']).code).toBe(0);
-  mkdirSync(join(cwd, 'nothing'));
-  expect(gate(['nothing']).code).toBe(65);
-});
+fullTest(
+  'finds a failure among records of several machines that were unpacked over each other, in whatever order',
+  () => {
+    const machines = ['mysql', 'postgres', 'mysql'].map((DB, at) => {
+      rmSync(join(cwd, '.finality'), { recursive: true, force: true });
+      expect(finality(TEST, { DB }).code).toBe(DB === 'mysql' ? 1 : 0);
+      renameSync(join(cwd, '.finality'), join(cwd, `machine-${at}`));
+      return join(cwd, `machine-${at}`);
+    });
+    for (const order of [machines.slice(0, 2), machines.slice(1)]) {
+      rmSync(join(cwd, '.finality'), { recursive: true, force: true });
+      for (const machine of order) cpSync(machine, join(cwd, '.finality'), { recursive: true });
+      expect(gate(['.finality']).code, 'a folder stands for all records in it').toBe(1);
+    }
+    rmSync(join(cwd, '.finality'), { recursive: true });
+    expect(gate(['machine-1']).code).toBe(0);
+    mkdirSync(join(cwd, 'nothing'));
+    expect(gate(['nothing']).code).toBe(65);
+  },
+);
 
 fullTest('adds up no parts of two versions of a sink, also if no file tells them apart', () => {
   const versioned = `import { referenceSink } from './builtin.mjs';
