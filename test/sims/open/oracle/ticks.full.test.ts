@@ -31,6 +31,7 @@ function byTicks({ parties, happenings, network, time }: Model, within: number) 
   const states = parties.map(() => new Map<string, unknown>());
   const [seen, reached, answers] = [new Set<string>(), new Set<string>(), new Map<string, unknown>()];
   let isLate = false;
+  let startsRunningTimer = false;
   const ask = (
     world: World,
     who: number,
@@ -60,8 +61,9 @@ function byTicks({ parties, happenings, network, time }: Model, within: number) 
     for (const output of reaction.outputs) {
       if (output.type === 'send') world.parties[1 - who]?.inbox.push({ event: output.event, age: 0 });
       if (output.type === 'disarm') stop(party, ({ name }) => name === output.timer, output.timer);
-      if (output.type === 'arm')
-        party.timers.push({ name: output.timer, ms: output.ms, event: output.event, age: 0, after: [] });
+      if (output.type !== 'arm') continue;
+      startsRunningTimer ||= party.timers.some(({ name }) => name === output.timer);
+      party.timers.push({ name: output.timer, ms: output.ms, event: output.event, age: 0, after: [] });
     }
     const fresh = party.timers.filter((each) => !before.includes(each));
     for (const timer of fresh) timer.after = fresh.filter(({ ms }) => ms < timer.ms).map(({ name }) => name);
@@ -125,7 +127,7 @@ function byTicks({ parties, happenings, network, time }: Model, within: number) 
     }
     if (!isDue) add({ ...later, owed: now.owed < 0 ? -1 : now.owed + 1 });
   }
-  return { reached: [...reached].sort(), isLate };
+  return { reached: [...reached].sort(), isLate, startsRunningTimer };
 }
 
 test('zones agree with ticks, their counterexamples have times, and seeded runs stay within them', {
@@ -153,13 +155,20 @@ test('zones agree with ticks, their counterexamples have times, and seeded runs 
       fc.pre(ticked !== undefined);
       const { tables } = system.compiled;
       const space = new Space(system.compiled, { isExact: true, symmetry: false });
-      const search = finished(new Search(space, UNLIMITED).run());
+      const search = new Search(space, UNLIMITED);
+      try {
+        finished(search.run());
+      } catch (error) {
+        /** The search may refuse a timer that is started while it runs, but only if the ticks have seen that too. */
+        fc.pre(!(ticked.startsRunningTimer && /starts the timer .* while it runs/.test(String(error))));
+        throw error;
+      }
       const textOf = (state: number) =>
         [...space.standingsOf(search.visited.state(state))]
           .map((standing, party) => `${Object(tables.states[party]?.at(standing >> 1)).key} ${standing % 2 === 1}`)
           .join();
       const reached = [...new Set(Array.from({ length: search.visited.size }, (_, state) => textOf(state)))].sort();
-      expect({ reached, isLate: search.found.has(1) }).toEqual(ticked);
+      expect([reached, search.found.has(1)]).toEqual([ticked.reached, ticked.isLate]);
       lateness.add(search.found.has(1));
       for (const breach of search.found.values())
         expect(() => walkToBreach(new Walk(space), search, breach).times()).not.toThrow();
