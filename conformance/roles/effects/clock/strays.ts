@@ -48,7 +48,12 @@ export class Strays {
   private isForeign(pid: number): boolean {
     const maps = procFile(`${pid}/maps`);
     /** The maps of another user's process cannot be read. */
-    return maps === '' ? startTickOf(pid) < startTickOf(process.pid) : !maps.includes(this.clock.path);
+    return maps === '' ? startTickOf(pid) < startTickOf(process.pid) : !this.hasClockIn(maps);
+  }
+
+  /** `maps` has one character for each byte, and the path may have letters of several bytes. */
+  private hasClockIn(maps: string): boolean {
+    return maps.includes(Buffer.from(this.clock.path).toString('latin1'));
   }
 
   /** Takes its main thread. False if that has run meanwhile, since it may then be in the middle of loading a program. */
@@ -56,7 +61,7 @@ export class Strays {
     const { pid, usage } = main;
     const [maps, program] = [procFile(`${pid}/maps`), programOf(pid)];
     if (program === undefined || maps === '' || main.state !== 'S' || usage !== main.usage) return false;
-    this.examineProgram(program, maps.includes(this.clock.path));
+    this.examineProgram(program, this.hasClockIn(maps));
     return true;
   }
 

@@ -1,7 +1,7 @@
 /** The C library against real runtimes and servers: what waits for 15 minutes sleeps at minute 10, and has woken at minute 16. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { provideLibrary } from '../../../../conformance/roles/effects/clock/compiled.ts';
@@ -110,6 +110,19 @@ it('sends no signal to another process whose id a program has in its own PID nam
   await pass(16);
   expect([bystander.exitCode, bystander.signalCode]).toEqual([null, null]);
   expect(followers.whyNot).toContain('sleep does not follow the clock');
+});
+
+it('follows a process although the path of the clock is not ASCII', async () => {
+  const own = new Followers(new SharedClock(mkdtempSync(join(folder, 'josé-'))));
+  const child = spawn('sleep', ['900'], { env: { ...process.env, ...own.clock.environment }, stdio: 'ignore' });
+  onTestFinished(() => {
+    child.kill('SIGKILL');
+    own.close();
+  });
+  await vi.waitFor(() => expect(own.clock.sleepOf(Number(child.pid))).toBeDefined(), { timeout: 60_000 });
+  await own.rest(() => false);
+  expect(own.nextDeadline).toBeLessThan(Infinity);
+  expect(own.whyNot).toBeUndefined();
 });
 
 it('lets a signal interrupt a wait', async () => {
