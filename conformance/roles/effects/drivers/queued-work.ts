@@ -21,8 +21,9 @@ import {
   isFault,
   isUnclear,
   PROGRAM,
+  SECOND_WORKER,
 } from '../history/events.ts';
-import { firstJobCallIn, hasFaultAtWorker, isJobCall, isTellingProviderCall } from '../history/jobs.ts';
+import { deliveriesIn, firstJobCallIn, hasFaultAtWorker, isJobCall, isTellingProviderCall } from '../history/jobs.ts';
 import type { Arrival } from '../sandbox/callers.ts';
 import type { ClientHistory } from './driver.ts';
 import { awaitQuiet } from './quiet.ts';
@@ -126,6 +127,24 @@ export class QueuedWork {
     return this.awaitTurn().finally(() => this.holds.ended++);
   }
 
+  /** The second instance has sent nothing yet, although the first one has shown that a worker does so without a job. */
+  get isSecondWorkerStarting(): boolean {
+    const { workers, deployment, events } = this.context;
+    if (!workers.hasStartedSecond || callsIn(events).some(({ worker }) => worker === SECOND_WORKER)) return false;
+    return deployment.routine.size > 0 || this.latePoll !== undefined;
+  }
+
+  /** An instance that sleeps at its start looks idle, but cannot take part in a race yet. */
+  private async awaitSecondWorker(heldCalls: number | undefined): Promise<void> {
+    const { context } = this;
+    const { repairMs, settleMs, runMs } = context.spec.limits;
+    const giveUpAt = context.now() + repairMs;
+    while (this.isSecondWorkerStarting && context.now() < giveUpAt && !context.signal.aborted) {
+      context.disturbed(runMs);
+      await (context.time?.keeper.wait(settleMs, heldCalls) ?? context.pause(LOOK_MS));
+    }
+  }
+
   private async awaitTurn(): Promise<void> {
     const { context } = this;
     const { time, events, spec } = context;
@@ -134,6 +153,7 @@ export class QueuedWork {
     const jobCalls = () => callsIn(events.slice(firstEvent)).filter(isJobCall);
     const kindsOfCalls = () => new Set(jobCalls().map(({ label }) => label)).size;
     const hasBegunJob = () => firstJobCallIn(events, firstEvent) !== undefined;
+    await this.awaitSecondWorker(heldCalls);
     /** The held call must not be taken for a hang of the program. */
     context.disturbed(this.turnMs + spec.limits.runMs);
 
@@ -162,6 +182,8 @@ export class QueuedWork {
       /** If nothing has happened since an earlier call of `finish`, the program is still idle, and the first wait is skipped. */
       let mustWait = this.noteProgress();
       for (;;) {
+        /** This is asked before the wait, so that the job of a poll that comes meanwhile gets its time too. */
+        const isPollToCome = this.isLatePollToCome;
         if (mustWait) await this.awaitIdle(afterWait);
         mustWait = true;
         this.noteProgress();
@@ -172,6 +194,7 @@ export class QueuedWork {
         if (mayStillWork) continue;
         const allowedMs = isBehind ? this.msForMissingWork : this.msForDuplicateWork;
         if (waitedMs < allowedMs) continue;
+        if (isPollToCome && (isBehind || this.mayRetry) && waitedMs < this.msForUnknownPoll) continue;
         if (isBehind) this.noteWait();
         return;
       }
@@ -181,6 +204,32 @@ export class QueuedWork {
   /** One turn, by the interval that the run without faults has measured. */
   private get turnMs(): number {
     return POLLS_PER_TURN * (this.context.root?.pollMs ?? 0);
+  }
+
+  /**
+   * The statement with which a worker seems to poll, if it has slept before its first poll. That poll is then not in its routine,
+   * and the run without faults has measured the sleep, which may be much shorter than the interval.
+   */
+  private get latePoll(): CallEvent | undefined {
+    const { events } = this.context;
+    if (this.turnMs === 0 || deliveriesIn(events).some(({ taken }) => taken?.isRoutine)) return undefined;
+    const firstCall = firstJobCallIn(events);
+    return firstCall?.isStatement === true ? firstCall : undefined;
+  }
+
+  /** Such a worker has not polled since the last fault. Under a clock, time passes until it has in any case. */
+  private get isLatePollToCome(): boolean {
+    const { events, time } = this.context;
+    const poll = time === undefined ? this.latePoll : undefined;
+    const lastFault = events.findLastIndex(isFault);
+    if (poll === undefined || lastFault < 0) return false;
+    return !callsIn(events.slice(lastFault + 1)).some(({ label, worker }) => worker && label === poll.label);
+  }
+
+  /** How long to wait for a poll whose interval is not known, unless the file says how long. */
+  private get msForUnknownPoll(): number {
+    const { written, limits } = this.context.spec;
+    return written?.limits?.repairMs ?? Math.max(limits.repairMs, limits.runMs);
   }
 
   /** A job may queue another one. So after each new kind of call, a worker that polls gets one more turn. */
@@ -193,12 +242,12 @@ export class QueuedWork {
   /** How long to wait after the latest progress, while an effect is missing. */
   private get msForMissingWork(): number {
     const { spec, isFaultless, time, isHurried } = this.context;
-    const { repairMs, runMs } = spec.limits;
+    const { repairMs } = spec.limits;
     const isMeasuringWorker = isFaultless && !isHurried && !this.hasBegunJob;
     if (!isMeasuringWorker) return repairMs + this.turnMs + this.nextBackoffMs;
     /** The run without faults must find out how rarely the worker polls. So it waits longer, unless the file says how long. */
     if (time !== undefined) return jobsOf(spec).length > 0 ? repairMs : Math.max(repairMs, time.length);
-    return spec.written?.limits?.repairMs ?? Math.max(repairMs, runMs);
+    return this.msForUnknownPoll;
   }
 
   /**
@@ -212,9 +261,13 @@ export class QueuedWork {
     const last = this.lastProviderCall;
     if (last !== undefined && isInOutage(last)) return this.msForMissingWork;
     if (this.mayComeBackLate) return this.msForMissingWork;
-    const mayRetry = last !== undefined && isUnclear(last);
-    const retryMs = mayRetry ? RETRY_SETTLES * spec.limits.settleMs : 0;
+    const retryMs = this.mayRetry ? RETRY_SETTLES * spec.limits.settleMs : 0;
     return Math.min(this.msForMissingWork, this.turnMs + retryMs);
+  }
+
+  private get mayRetry(): boolean {
+    const last = this.lastProviderCall;
+    return last !== undefined && isUnclear(last);
   }
 
   /**

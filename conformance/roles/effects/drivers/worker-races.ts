@@ -32,6 +32,8 @@ const LOOK_MS = 20;
 export class WorkerRaces {
   /** Two consumers were at work on jobs at the same time. */
   hasSeenTwoConsumers = false;
+  /** A race has ended before the second instance had sent a statement. */
+  hasMissedSecondWorker = false;
   /** A job was held for a request or a script that did not end without it. */
   hasHeldJobInVain = false;
   /** Set by a driver without concurrent requests of its own, while the client's last request may be sent again. */
@@ -116,6 +118,7 @@ export class WorkerRaces {
       const firstEvent = events.length;
       workers.startSecond();
       await queue.letWorkerGoOn();
+      this.hasMissedSecondWorker ||= queue.isSecondWorkerStarting;
       /**
        * A heartbeat is no second consumer. So only a call to a provider counts, or the statement with which the run's first job
        * began.

@@ -14,6 +14,8 @@ import type { Program } from '../sandbox/program.ts';
 import type { RunParts } from './run-parts.ts';
 
 export class Workers {
+  /** This run has started the second instance, and not an earlier one. */
+  hasStartedSecond = false;
   private readonly context: RunParts;
   private readonly supervised = new Set<Program>();
   private crashes = 0;
@@ -42,6 +44,7 @@ export class Workers {
     const { spec, deployment, log } = this.context;
     if ((spec.workers ?? 1) < 2 || deployment.workers.has(SECOND_WORKER)) return;
     log.note(SECOND_WORKER, 'is started');
+    this.hasStartedSecond = true;
     this.start(SECOND_WORKER);
   }
 

@@ -28,6 +28,9 @@ import type { Run } from './run.ts';
 /** Removes from a text the secrets, and the ids and paths that are new in every run. */
 type Scrub = (text: string) => string;
 
+const SILENT_SECOND_WORKER =
+  'the second worker sent no statement within limits.repairMs of its start, so the race between two consumers may not have taken place';
+
 const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
 
 export function summaryOf(context: RunContext, recording: Recording, history: History): Run {
@@ -153,6 +156,7 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
         `the program retried ${call} until the outage ended at ${limits}, so it never gave up, and that path is untested`,
     ),
     ...(unknownRead === undefined ? [] : [unknownRead]),
+    ...(context.races.hasMissedSecondWorker ? [SILENT_SECOND_WORKER] : []),
   ];
 }
 

@@ -7,6 +7,8 @@ every POLL seconds. HABITS names what it does beside that:
   two-steps     the first job only queues a second one, which charges
   slow-response the server sends a mail for two seconds, after it has queued the job
   one-job       the worker ends after each job, and leaves its next start to a supervisor
+  next-poll     after an error the worker leaves the job for its next poll
+  new-key       a mistake: each try has a new key
   queues-early  a mistake: the job is queued before the order is committed, and a job without an order is dropped
   late-retry    a mistake: after an error the worker waits for four seconds, and charges under a new key
 """
@@ -48,7 +50,7 @@ class Handler(BaseHTTPRequestHandler):
 
 def charge(order):
     """Returns whether the bank has given a clear response."""
-    key = str(uuid.uuid4()) if "late-retry" in HABITS else order
+    key = str(uuid.uuid4()) if "late-retry" in HABITS or "new-key" in HABITS else order
     try:
         urllib.request.urlopen(urllib.request.Request(BANK + "/charges", b"{}", {"Idempotency-Key": key})).read()
         return True
@@ -80,6 +82,10 @@ def work():
         for order, step in db.fetchall():
             if "two-steps" in HABITS and step == 1:
                 db.execute("update jobs set step = 2 where id = %s", (order,))
+                continue
+            if "next-poll" in HABITS:
+                if charge(order):
+                    db.execute("delete from jobs where id = %s", (order,))
                 continue
             db.execute("select id from orders where id = %s", (order,))
             while db.rowcount > 0 and not charge(order):
