@@ -10,7 +10,7 @@ export const CLAIMS = {
   promises: 'a party that has promised keeps its reservation until it learns the decision, over timers and crashes',
   effects: 'an effect happens at most once, and only as it was listed, approved and bound to its handle',
   receipts: 'what a receipt or a code says is true when it is issued',
-  recovery: 'what stands after a split is fenced, and compensated as a whole',
+  recovery: 'after a split, no further child can post, and all effects are compensated',
 } as const;
 
 export type ClaimName = keyof typeof CLAIMS;
