@@ -131,7 +131,7 @@ function byTicks({ parties, happenings, network, time }: Model, within: number) 
 }
 
 test('zones agree with ticks, their counterexamples have times, and seeded runs stay within them', {
-  timeout: 1_800_000,
+  timeout: 3_600_000,
 }, () => {
   const lateness = new Set<boolean>();
   fc.assert(

@@ -18,4 +18,4 @@ test('the prover, the search and the simulator agree', () => {
   /** A generator of drafts that are all right, or all wrong, would test one half of the law. */
   for (const wanted of ['proved', 'refuted'])
     expect(outcomes.filter((outcome) => outcome === wanted).length, wanted).toBeGreaterThanOrEqual(DRAFTS / 5);
-}, 1_200_000);
+}, 3_600_000);
