@@ -31,7 +31,7 @@ export class Actors {
   private flying: { readonly to: Id; readonly event: Event; age: number }[] = [];
   private arrived: Actors['flying'] = [];
   /** Timers that the clock has fired, and the ends of running promises. */
-  private readonly due = new Map<unknown, Action>();
+  private readonly due = new Map<unknown, Action & { readonly actor: AnyActor }>();
   private readonly promises = new Set<readonly Action[]>();
   private readonly drawn: Drawn;
   private readonly roles: ReturnType<typeof definitionOf>['roles'];
@@ -58,12 +58,14 @@ export class Actors {
     if (this.due.size > 0 || travelling.some(({ age }) => age === this.drawn.latency)) return false;
     for (const each of travelling) each.age++;
     this.clock.increment(1);
+    this.fireOrphans();
     return true;
   }
 
   async take({ take }: Action): Promise<void> {
     take();
     for (let turn = 0; turn < 3; turn++) await undefined;
+    this.fireOrphans();
     for (const each of this.flying) if (!this.isTravelling(each)) each.age = 0;
   }
 
@@ -94,6 +96,14 @@ export class Actors {
       else if (id === 'left' && this.crashes > 0) all.push(action('happening', id, 'crash', () => this.crash(id)));
     }
     return all;
+  }
+
+  /**
+   * Of a timer that was started twice, XState clears only the last start when its actor stops. The other one is no step of the
+   * system, but it is fired all the same, so that an effect of it would be seen.
+   */
+  private fireOrphans(): void {
+    for (const { actor, take } of this.due.values()) if (actor.getSnapshot().status !== 'active') take();
   }
 
   private isActive(id: Id): boolean {
@@ -148,7 +158,7 @@ export class Actors {
     const clock = {
       setTimeout: (fire: () => void, ms: number) => {
         const firing = action('timer', id, scheduled, () => this.due.delete(handle) && fire());
-        const handle: number = this.clock.setTimeout(() => this.due.set(handle, firing), ms);
+        const handle: number = this.clock.setTimeout(() => this.due.set(handle, { ...firing, actor }), ms);
         return handle;
       },
       clearTimeout: (handle: number) => void (this.due.delete(handle) || this.clock.clearTimeout(handle)),
