@@ -36,7 +36,7 @@ describe('hostile input', () => {
     (name, contents) => {
       const path = written(`${name.replaceAll(/\W/g, '-')}.composite.json`, contents());
       const before = new Set([...readdirSync(cwd), '.finality']);
-      /** Both read a document in the same way, so on every change they take turns. */
+      /** Both read a document in the same way, so outside `.ci/full` they take turns. */
       for (const command of sample(['lint', 'sim'], 2, cases.findIndex(([each]) => each === name) % 2)) {
         const { code, out, err } = finality([command, path]);
         expect(code, err).toBe(65);

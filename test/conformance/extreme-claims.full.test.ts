@@ -41,7 +41,7 @@ describe('the right sink passes', () => {
     ['with retries as rare as its usual TTL', { retryMs: 10_000 }, []],
   ] as const;
 
-  /** On every change the cases are dealt out among the claims. */
+  /** Outside `.ci/full` the cases are dealt out among the claims. */
   test.each(CLAIMS.map((row, index) => [...row, index] as const))(
     '%s',
     async (_, claims, mutants, index) => {

@@ -11,7 +11,7 @@ import { byLevel, sample } from '../level.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../examples', import.meta.url));
 
-/** `runs`: on every change, the first runs of the default campaign; they are enough to exercise every property. */
+/** `runs`: outside `.ci/full`, the first runs of the default campaign; they are enough to exercise every property. */
 const DOCUMENTS: readonly {
   readonly file: string;
   readonly lint?: number;

@@ -1,4 +1,4 @@
-/** Every store behind TLS, a password and an ordinary role: two cases on every change, and all of them in `.ci/full`. */
+/** Every store behind TLS, a password and an ordinary role: all cases in `.ci/full`, and two outside it. */
 import { afterAll, expect, test } from 'vitest';
 import { fromCondaForge } from '../../installed.ts';
 import { byLevel, IS_FULL } from '../../level.ts';

@@ -22,7 +22,7 @@ const BUNDLE = `require('@temporalio/worker').bundleWorkflowCode({ workflowsPath
 const WITHOUT_KEYS = 'killed-after-the-effect-without-keys';
 
 /**
- * As on the page, but with packages that are there, and translated once and not at each of a hundred starts. On every change
+ * As on the page, but with packages that are there, and translated once and not at each of a hundred starts. Outside `.ci/full`
  * each of the two sagas plays one case. Temporal is not searched: a busy machine outlasts the starter's timeouts.
  */
 function quicker(commands: string, engine: string): string {

@@ -1,4 +1,4 @@
-/** Every model-written fault is caught, by the case that has been seen to catch it, on a labelled clause. On every change a sample is tried. */
+/** Every model-written fault is caught, by the case that has been seen to catch it, on a labelled clause. Outside `.ci/full` a sample is tried. */
 import { describe, expect, test } from 'vitest';
 import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';

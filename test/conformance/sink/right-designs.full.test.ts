@@ -15,7 +15,7 @@ const scratch = mkdtempSync(join(tmpdir(), 'finality-designs-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 const known = new Map();
 
-/** On every change the cases are dealt out among the designs, so that several of them meet each case. */
+/** Outside `.ci/full` the cases are dealt out among the designs, so that several of them meet each case. */
 const HANDS = byLevel({ run: 40, full: 1 });
 const SCHEDULES = byLevel({ run: 0, full: 12 });
 const ALL = BATCHES.flatMap((batch) => designsOf(batch).map(({ name }) => `${batch}/${name}`));

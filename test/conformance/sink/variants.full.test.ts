@@ -1,4 +1,4 @@
-/** The suite passes the reference sinks and each right variant. On every change the cases are dealt out among the variants. */
+/** The suite passes the reference sinks and each right variant. Outside `.ci/full` the cases are dealt out among the variants. */
 import { describe, expect, test } from 'vitest';
 import { mailSink, type SinkMutant } from '../../../conformance/roles/sink/builtin.ts';
 import { CASES } from '../../../conformance/roles/sink/cases/index.ts';
