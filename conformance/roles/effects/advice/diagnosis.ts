@@ -18,9 +18,13 @@ import { whyRefused } from './why-refused.ts';
 import { whyStuck } from './why-stuck.ts';
 import { whyTwice } from './why-twice.ts';
 
+const IF_IT_WAITS_FOR_TIME =
+  'it held again once time had passed. If it is meant to hold only then, give it "eventually": true';
+
 export function diagnose(violation: Violation, spec: Spec, history: History): Finding {
   const { rule, name, text, order, account } = violation;
   const isServer = formOf(spec) !== 'script';
+  const mayWaitForTime = rule === 'EFFECT-INVARIANT' && history.isFaultless && violation.seenIn !== undefined;
   return {
     rule,
     effect: name,
@@ -29,6 +33,7 @@ export function diagnose(violation: Violation, spec: Spec, history: History): Fi
     order: account === undefined ? undefined : order?.stableName,
     isAtProvider: account?.isAtProvider,
     ...adviceFor(violation, spec, history),
+    ...(mayWaitForTime && { fix: IF_IT_WAITS_FOR_TIME }),
   };
 }
 

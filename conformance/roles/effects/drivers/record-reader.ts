@@ -45,7 +45,8 @@ export class RecordReader {
       if (unchangedAfter !== undefined && !hasFirstValue)
         lookups.miss([...place, 'unchangedAfter'], `${name} needs a value that no step has kept`, true);
     }
-    return { moment, eventCount, records, invariants: await this.readInvariants(spec.always, customers) };
+    const due = spec.always.filter(({ eventually }) => eventually !== true || moment !== 'idle');
+    return { moment, eventCount, records, invariants: await this.readInvariants(due, customers) };
   }
 
   /** Whether the books have what the action claims. */

@@ -88,6 +88,12 @@ const invariant = z.strictObject({
     .describe(
       "The name of an action. The query then reads a value, such as the stock, which must be the same as at the start if that action was every customer's last one.",
     ),
+  eventually: z
+    .boolean()
+    .optional()
+    .describe(
+      'Under `clock`: it need only hold once the time at the end of a run has passed, as when it looks for holds that should have expired.',
+    ),
 });
 
 const database = z.strictObject({

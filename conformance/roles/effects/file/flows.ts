@@ -56,11 +56,12 @@ export function flowsOf(file: EffectsFile): Pick<Spec, 'given' | 'actions' | 'bo
       optional: effects[name]?.optional,
       atLeastOnce: effects[name]?.atLeastOnce,
     })),
-    always: Object.entries(always).map(([name, { unchangedAfter, ...query }]) => ({
+    always: Object.entries(always).map(([name, { unchangedAfter, eventually, ...query }]) => ({
       name,
       place: ['always', name],
       routes: [routeFrom('list', query)],
       unchangedAfter,
+      eventually,
     })),
   };
 }

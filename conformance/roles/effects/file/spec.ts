@@ -46,7 +46,7 @@ export interface Action extends Effect, Pick<WrittenAction, 'atMost' | 'retry' |
 }
 
 export type Step = Effect & Pick<WrittenStep, 'once' | 'before'>;
-export type Invariant = Effect & Pick<WrittenInvariant, 'unchangedAfter'>;
+export type Invariant = Effect & Pick<WrittenInvariant, 'unchangedAfter' | 'eventually'>;
 
 export interface Service extends WrittenService {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** What is wrong when the program has come to rest stays wrong, although the time at the end of a run lets it expire. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { seatWithBook, seatWithInvariant } from '../small-programs.ts';
-import { failedIn, HEAD, reasonIn, tester } from '../tested.ts';
+import { failedIn, flat, HEAD, reasonIn, tester } from '../tested.ts';
 
 const { tested } = tester();
 const clock = '10m';
@@ -18,6 +18,32 @@ test('"recover" may repair an invariant first, as it may without a clock', async
   const recover = 'curl -sf http://127.0.0.1:{port}/repair';
   const { exitCode, text } = await tested({ ...seatWithInvariant('overbooks'), clock, recover }, { only: 'repeat' });
   expect(exitCode, text).toBe(0);
+});
+
+describe('an invariant that only the expiry of a hold makes true', () => {
+  const testedWith = (seconds: number, more = {}) => {
+    const always = { 'nothing-held': { run: `echo $(( $(cat {dir}/since) + ${seconds} > $(date +%s) ))`, ...more } };
+    const actions = { hold: { run: 'date +%s > {dir}/since; true {order}' } };
+    const file = { ...HEAD, version: 2, clock, limits: { settleMs: 50 }, actions, always };
+    return tested(file, { only: 'repeat' });
+  };
+
+  test('fails, and the fix names "eventually"', async () => {
+    const { result, text } = await testedWith(300);
+    expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.nothing-held']);
+    expect(flat(text)).toContain('give it "eventually": true');
+  });
+
+  test('passes with "eventually"', async () => {
+    const { exitCode, text } = await testedWith(300, { eventually: true });
+    expect(exitCode, text).toBe(0);
+  });
+
+  test('fails with "eventually" too if the hold outlasts the clock', async () => {
+    const { result, text } = await testedWith(86_400, { eventually: true });
+    expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.nothing-held']);
+    expect(flat(text)).not.toContain('give it "eventually"');
+  });
 });
 
 test("a second row that expires in a script's own store breaks SAGA-DOUBLE", async () => {

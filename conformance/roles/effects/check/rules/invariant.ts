@@ -46,7 +46,10 @@ function isDue(invariant: Invariant, history: History): boolean {
 
 const shown = (value: unknown): string => excerpt(oneLine(value));
 
-/** It must hold at the end. Under a clock it must also hold before time passes, which might let a violation expire. */
+/**
+ * It must hold at the end. Under a clock it must also hold before time passes, which might let a violation expire. One with
+ * `eventually` is not read then.
+ */
 function violationOf(invariant: Invariant, history: History): RuleViolation | undefined {
   const { name, unchangedAfter: action } = invariant;
   const [initial] = valuesIn(snapshotAt('start', history), invariant);

@@ -9,4 +9,4 @@ actions:
   reserve: { call: POST /reserve, body: { id: "{order}", sku: bolt, qty: 3 } }
 always:
   # Two days pass before each verdict, so no reservation is in force.
-  nothing-stays-reserved: { call: POST /level, body: { sku: bolt }, each: /reserved }
+  nothing-stays-reserved: { call: POST /level, body: { sku: bolt }, each: /reserved, eventually: true }
