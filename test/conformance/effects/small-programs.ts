@@ -43,6 +43,14 @@ export const parcels = (style: string, effect: object = {}): EffectsFile => ({
   actions: { ship: { call: 'POST /ship/{order}' } },
 });
 
+export const slowLogin = (style: string): EffectsFile => ({
+  ...served('slow-login.mjs', style),
+  services: { bank: { env: 'BANK_URL' } },
+  limits: { settleMs: 50, rivalMs: 200, runMs: 8_000 },
+  effects: { charge: { at: 'bank', do: 'POST /charges' } },
+  actions: { pay: { call: 'POST /{order}', makes: 'charge' } },
+});
+
 export const seatWithInvariant = (style: string): EffectsFile => ({
   ...served('seat.mjs', style),
   limits: { settleMs: 50 },

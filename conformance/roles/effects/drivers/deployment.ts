@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { killFound, pidsFrom } from '../../../../io/launch/tree.ts';
 import type { Machine } from '../../../power/machine.ts';
 import type { Followers } from '../clock/followers.ts';
+import { isComputing } from '../clock/threads.ts';
 import type { Database } from '../database/database.ts';
 import type { Store } from '../database/store.ts';
 import { DAY } from '../file/lengths.ts';
@@ -75,6 +76,12 @@ export class Deployment {
     const isUp = (program: Program | undefined) => program?.isKilled === false && program.process.exit === undefined;
     const areWorkersAsAtStart = !this.workers.has(SECOND_WORKER) && [...this.workers.values()].every(isUp);
     return !this.isMixed && isUp(this.target) && areWorkersAsAtStart;
+  }
+
+  /** Whether any of its programs but the worker uses a processor, or waits for one. */
+  get isComputingBesideWorker(): boolean {
+    const others = this.programs.filter((program) => this.lasting.get(program) !== 'worker');
+    return others.some(({ process }) => process.exit === undefined && process.tree().some(isComputing));
   }
 
   /** Returns a warning for each server or worker that has ended by itself since the last call. */

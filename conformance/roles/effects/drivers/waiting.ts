@@ -10,6 +10,8 @@ import type { RunContext } from './run-context.ts';
 const POLL_MS = 10;
 /** Under a clock, so much time passes between two looks at the concurrent request. */
 const CLOCK_STEP_MS = 250;
+/** A look at the processes is costly, so it is taken only once a rival has been silent for so long. */
+const SILENT_MS = 50;
 
 /**
  * The pending request must lead to an effect at a provider, no provider has been called yet, and no fault can have lost the
@@ -36,7 +38,7 @@ export async function awaitBeginning(
 
 /**
  * Waits for the end of a concurrent request. Returns false if that seems to wait for the first request: a store says so, or it
- * has made no progress for `limits.rivalMs`. A call that it has made before is no progress, since it may be polling for a lock.
+ * has been idle for `limits.rivalMs`. A call that it has made before is no progress, since it may be polling for a lock.
  */
 export async function awaitRival(
   context: RunContext,
@@ -63,20 +65,32 @@ export async function awaitRival(
     return mayBeLoading || deployment.commands.at(-1)?.process.tree().some(isComputing) === true;
   };
 
+  /**
+   * A server may compute for long before a rival's first call, as when it hashes a password on a busy machine. It may also spin on
+   * a lock, so that counts only for half of `limits.runMs`. A clock makes no step while it computes in any case.
+   */
+  const isServerComputing = (): boolean =>
+    time === undefined && context.now() - began < runMs / 2 && deployment.isComputingBesideWorker;
+
   let isOver = false;
   const over = sent.finally(() => {
     isOver = true;
   });
-  let progress = { at: began, kindsOfCalls: 0 };
-  while (context.now() - progress.at < rivalMs) {
+  let knownKinds = 0;
+  let idleMs = 0;
+  while (idleMs < rivalMs) {
+    const roundBegan = context.now();
     await Promise.race([over, context.pause(POLL_MS)]);
     if (isOver || context.signal.aborted || (await deployment.isBlocked())) break;
     await time?.keeper.wait(CLOCK_STEP_MS, heldCount);
     const isStarting = isCommandStarting();
     const kindsOfCalls = new Set(callsSoFar().map(({ label }) => label)).size;
-    /** A slow start may outlast the time limit of the held request, so that limit begins anew. */
-    if (isStarting) context.disturbed(0);
-    if (isStarting || kindsOfCalls > progress.kindsOfCalls) progress = { at: context.now(), kindsOfCalls };
+    const isAtWork = isStarting || (idleMs >= SILENT_MS && isServerComputing());
+    /** That work may outlast the time limit of the held request, so that limit begins anew. */
+    if (isAtWork) context.disturbed(0);
+    else idleMs += context.now() - roundBegan;
+    if (isStarting || kindsOfCalls > knownKinds) idleMs = 0;
+    knownKinds = kindsOfCalls;
   }
   return isOver;
 }

@@ -7,7 +7,6 @@
  */
 import { preciseTime } from '../../../../io/clock.ts';
 import type { FaultName } from '../../../search/faults.ts';
-import { isComputing } from '../clock/threads.ts';
 import { allowed, formOf } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn } from '../history/events.ts';
 import { firstJobCallIn, isJobCall } from '../history/jobs.ts';
@@ -182,13 +181,6 @@ export class WorkerRaces {
     const { spec, deployment, events, signal, pause } = this.context;
     const callsOfOthers = () => callsIn(events).filter(({ worker }) => worker === undefined);
     const kindsOfCalls = () => new Set(callsOfOthers().map(({ label }) => label)).size;
-    const isOtherComputing = () =>
-      deployment.programs.some(
-        (program) =>
-          program.process.exit === undefined &&
-          deployment.lasting.get(program) !== 'worker' &&
-          program.process.tree().some(isComputing),
-      );
     let isOver = false;
     const over = work.then(() => {
       isOver = true;
@@ -202,7 +194,7 @@ export class WorkerRaces {
       if (kindsOfCalls() !== knownKinds) {
         knownKinds = kindsOfCalls();
         idleMs = 0;
-      } else if (!isOtherComputing()) idleMs += LOOK_MS;
+      } else if (!deployment.isComputingBesideWorker) idleMs += LOOK_MS;
     }
     return isOver;
   }
