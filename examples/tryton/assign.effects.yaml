@@ -10,6 +10,7 @@ serve:
   port: "env:PORT"
   headers: { Authorization: Basic YWRtaW46ZXhhbXBsZS1wYXNzd29yZA== } # admin:example-password
 database: { kind: postgres, setup: sh seed.sh }
+limits: { runMs: 90000 } # The setup gets ten times as long, and needs minutes on a busy machine.
 given:
   - call: POST /shop/
     body:
