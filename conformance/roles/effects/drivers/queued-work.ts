@@ -196,7 +196,8 @@ export class QueuedWork {
         if (waitedMs < allowedMs) continue;
         if (isPollToCome && (isBehind || this.mayRetry) && waitedMs < this.msForUnknownPoll) continue;
         if (isBehind) this.noteWait();
-        return;
+        else await this.awaitSlowRetry();
+        if (isBehind || !this.hasUnnotedProgress) return;
       }
     });
   }
@@ -268,6 +269,21 @@ export class QueuedWork {
   private get mayRetry(): boolean {
     const last = this.lastProviderCall;
     return last !== undefined && isUnclear(last);
+  }
+
+  /**
+   * On a busy machine a worker may still be on its way to a retry when the time for that is over. So it gets up to `limits.repairMs`
+   * more, until it has neither computed nor made a new kind of call for `limits.settleMs`. A clock waits for it in any case.
+   */
+  private async awaitSlowRetry(): Promise<void> {
+    const { context } = this;
+    if (context.time !== undefined || !this.mayRetry) return;
+    const { settleMs, repairMs } = context.spec.limits;
+    const firstEvent = context.events.length;
+    const giveUpAt = context.now() + repairMs;
+    const kindsOfCalls = () => new Set(callsIn(context.events.slice(firstEvent)).map(({ label }) => label)).size;
+    context.disturbed(repairMs);
+    await this.awaitAsleep(settleMs, kindsOfCalls, () => this.hasUnnotedProgress || context.now() >= giveUpAt);
   }
 
   /**

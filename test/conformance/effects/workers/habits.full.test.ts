@@ -127,6 +127,11 @@ describe('a late retry under a new key is seen', () => {
     expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);
   });
 
+  test('if the worker computes until then', async () => {
+    const run = await played(shop('new-key labours', 0.1), 'reply-lost');
+    expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);
+  });
+
   test('although the worker pings its provider meanwhile', async () => {
     const run = await played(shop('late-retry pings', 0.1, { limits: { settleMs: 1_500 } }), 'reply-lost');
     expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);

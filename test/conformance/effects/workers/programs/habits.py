@@ -11,6 +11,7 @@ every POLL seconds. HABITS names what it does beside that:
   new-key       a mistake: each try has a new key
   queues-early  a mistake: the job is queued before the order is committed, and a job without an order is dropped
   late-retry    a mistake: after an error the worker waits for four seconds, and charges under a new key
+  labours       after an error the worker computes for eight seconds, with short pauses, as it may on a busy machine
 """
 import os
 import sys
@@ -58,6 +59,14 @@ def charge(order):
         return getattr(error, "code", None) == DECLINED
 
 
+def labour():
+    for _ in range(10):
+        until = time.monotonic() + 0.7
+        while time.monotonic() < until:
+            pass
+        time.sleep(0.1)
+
+
 def repeat_in_thread(act):
     def repeat():
         while True:
@@ -89,6 +98,8 @@ def work():
                 continue
             db.execute("select id from orders where id = %s", (order,))
             while db.rowcount > 0 and not charge(order):
+                if "labours" in HABITS:
+                    labour()
                 time.sleep(4 if "late-retry" in HABITS else 0.05)
             db.execute("delete from jobs where id = %s", (order,))
             if "one-job" in HABITS:
