@@ -3,7 +3,7 @@
  * the kernel carries it out, so its effect is looked up at each later call, until its thread has made another one.
  */
 import { existsSync, readlinkSync } from 'node:fs';
-import { attempt } from '../launch/tree.ts';
+import { attempt, procFile } from '../launch/tree.ts';
 import { type Call, deviceOf, type Entry, type InodeId, type Range } from './calls.ts';
 import { type FileState, synced, withSyncedRange } from './durable-bytes.ts';
 import { DurableNames } from './durable-names.ts';
@@ -34,13 +34,17 @@ export interface WatchedFile {
 /** A call that may still be under way. */
 type OpenCall =
   | { readonly entries: readonly Entry[]; readonly isFromOutside: boolean }
-  | { readonly file: WatchedFile; range: Range };
+  | { readonly file: WatchedFile; range: Range; readonly earlierWrites: string | undefined };
 
 /** Above so many open calls, those of ended threads are dropped. */
 const FEW_THREADS = 16;
 /** Files that no cut can bring back are released after so many new ones. */
 const FILES_PER_SWEEP = 256;
 const DELETED = / \(deleted\)$/;
+
+/** The kernel counts a write of a thread when it has ended. Undefined if the thread is gone, or if nothing is counted. */
+const writesOf = (thread: number): string | undefined =>
+  /^syscw: (\d+)/m.exec(procFile(`${thread}/task/${thread}/io`))?.[1];
 
 export class WatchedFolder {
   readonly path: string;
@@ -170,12 +174,23 @@ export class WatchedFolder {
     return true;
   }
 
+  /** A synchronous write that has ended must not make the next write durable, though its thread makes no other call. */
+  private closeEndedWrites(file: WatchedFile): void {
+    for (const [thread, call] of this.openCalls) {
+      if (!('file' in call) || call.file !== file) continue;
+      if (writesOf(thread) === call.earlierWrites && existsSync(`/proc/${thread}`)) continue;
+      this.syncRange(file, call.range);
+      this.openCalls.delete(thread);
+    }
+  }
+
   private recordWrite(call: Extract<Call, { readonly inode: InodeId }>): void {
     this.inodeOf(call);
     const file = this.files.get(call.inode);
     const outside = this.elsewhere.get(call.inode);
     if (outside !== undefined) outside.isSynced ||= call.kind === 'sync-write';
     if (file === undefined) return;
+    if (call.kind !== 'sync-write') this.closeEndedWrites(file);
     const size = sizeOf(file.inode);
     const leastSize = Math.min(file.state.leastSize, size);
     const isExtended = file.state.isExtended || (call.kind === 'resize' && call.size > size);
@@ -188,7 +203,7 @@ export class WatchedFolder {
       return;
     }
     /** Writes that overlap in time share the position or the end of the file, so each may land behind the other. */
-    const own = { file, range: call.range };
+    const own = { file, range: call.range, earlierWrites: writesOf(call.thread) };
     for (const other of this.openCalls.values()) {
       if (!('file' in other) || other.file !== file) continue;
       const isNear = call.range.from >= other.range.from && call.range.from < other.range.from + other.range.length;

@@ -19,6 +19,7 @@ function newDisk(): Disk {
 const STORED = 'write("a", "old"); sync("a"); ';
 const REPLACED = `${STORED}write("t", "new"); sync("t"); os.rename("t", "a"); `;
 const MAPPED = `${STORED}memory = mmap.mmap(os.open("a", os.O_RDWR), 0); memory[:] = b"new"; `;
+const POOL = 'from concurrent.futures import ThreadPoolExecutor; pool = ThreadPoolExecutor(1); ';
 
 test.each([
   ['a new file', 'write("a", "new")', {}, ['bytes of a', 'creation of a']],
@@ -30,6 +31,18 @@ test.each([
   ['a name whose file was not synced', 'write("a", "new"); sync(".")', { a: '' }, ['bytes of a']],
   ['a file in a new folder', 'os.mkdir("d"); write("d/a", "new"); sync("d/a")', { 'd/a': 'new' }, []],
   ['a write with O_DSYNC', `${STORED}write("a", "new", flags=os.O_DSYNC)`, { a: 'oldnew' }, []],
+  [
+    'a plain write over what an ended process wrote with O_DSYNC',
+    'os.system("printf old | dd of=a oflag=dsync status=none"); write("a", "new", 0)',
+    { a: 'old' },
+    ['bytes of a'],
+  ],
+  [
+    'a plain append to what an idle thread wrote with O_DSYNC',
+    `${POOL}pool.submit(write, "a", "old", 0, os.O_DSYNC).result(); write("a", "new")`,
+    { a: 'old' },
+    ['bytes of a'],
+  ],
   ['a mapping', MAPPED, { a: 'old' }, ['bytes of a']],
   ['a mapping with msync', `${MAPPED}memory.flush()`, { a: 'new' }, []],
   [
