@@ -73,9 +73,12 @@ export class WatchedFolder {
     this.root = this.adopt(root);
   }
 
-  /** The files outside the folder that were written to and still exist. */
+  /** The files outside the folder that were written to, also before a move there, and still exist. */
   get outside(): readonly { readonly path: string; readonly isSynced: boolean }[] {
-    return [...this.elsewhere]
+    const movedOut = [...this.files]
+      .filter(([id, { inode, isWritten }]) => isWritten && !this.elsewhere.has(id) && this.pathOf(inode) === undefined)
+      .map(([id, { inode }]) => [id, { path: readlinkSync(pathTo(inode)), isSynced: false }] as const);
+    return [...this.elsewhere, ...movedOut]
       .map(([id, file]) => {
         /** A new file is held, so it is found after a rename. */
         const held = this.inodes.get(id);

@@ -123,6 +123,13 @@ test('what a symbolic link leads to is not rolled back, and is listed as outside
   expect([...disk.use.outside.keys()]).toEqual([expect.stringMatching(/outside$/)]);
 });
 
+test('a file that was written in the folder and then moved out is listed as outside', async () => {
+  const disk = newDisk();
+  await runPython(disk, 'write("t", "new"); os.rename("t", "../state")');
+  await disk.cut();
+  expect([...disk.use.outside.keys()]).toEqual([expect.stringMatching(/state$/)]);
+});
+
 test('a file that has another name outside is not rolled back', async () => {
   const disk = newDisk();
   await runPython(disk, 'os.link("../outside", "a"); sync("."); write("a", "new")');
