@@ -124,10 +124,11 @@ export class PowerCoverage {
 
   /** In place of `WITHOUT_POWER_LOSS`. */
   get limitations(): readonly string[] {
-    const { cuts, cutsAtSyncs, writtenOutside, impliedNames } = this.totals;
+    const { cuts, cutsAtSyncs, writtenOutside, syncedOutside, impliedNames } = this.totals;
     if (this.whyUntested !== null)
       return ['what a missing fsync loses at a power cut: --power-loss has tested nothing'];
-    const outside = writtenOutside.length === 0 ? '' : `, such as ${writtenOutside.join(', ')}`;
+    const elsewhere = fewOf(syncedOutside, writtenOutside);
+    const outside = elsewhere.length === 0 ? '' : `, such as ${elsewhere.join(', ')}`;
     const implied = `a file system that loses a new name unless its folder is synced: ${impliedNames.join(', ')} had no such sync`;
     return [
       `of a power cut (${cuts} were made, ${cutsAtSyncs} at a sync): a disk that ignores syncs, and state outside the data folder${outside}`,
