@@ -24,6 +24,8 @@ interface OnInode {
 
 export type Call = { readonly thread: number } & (
   | ({ readonly kind: 'write' | 'map' | 'sync' } & OnInode)
+  /** A sync has begun, and other calls overtake it. Its `sync` follows when it ends. */
+  | ({ readonly kind: 'sync-waits' } & OnInode)
   | ({ readonly kind: 'resize'; readonly size: number } & OnInode)
   | ({ readonly kind: 'sync-write'; readonly range: Range } & OnInode)
   /** The kernel lists a mapping with another device than its file has, on some file systems. */
@@ -45,6 +47,7 @@ export function callIn(line: string): Call {
     case 'write':
     case 'map':
     case 'sync':
+    case 'sync-waits':
       return { kind, ...onInode };
     case 'resize':
       return { kind, ...onInode, size: Number(third) };

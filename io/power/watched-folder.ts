@@ -36,6 +36,13 @@ type OpenCall =
   | { readonly entries: readonly Entry[]; readonly isFromOutside: boolean }
   | { readonly file: WatchedFile; range: Range; readonly earlierWrites: string | undefined };
 
+/** A sync that has begun and not ended. It counts only for what was written before it began. */
+interface WaitingSync {
+  readonly file: WatchedFile;
+  /** What the file is to be after the sync. It is taken at the first write that overtakes it. */
+  outcome?: Pick<WatchedFile, 'state' | 'unsyncedSince'>;
+}
+
 /** Above so many open calls, those of ended threads are dropped. */
 const FEW_THREADS = 16;
 /** Files that no cut can bring back are released after so many new ones. */
@@ -63,6 +70,7 @@ export class WatchedFolder {
   /** The files elsewhere that were written to, with their paths, and whether they were synced too. */
   private readonly elsewhere = new Map<InodeId, { readonly path: string; isSynced: boolean }>();
   private readonly openCalls = new Map<number, OpenCall>();
+  private readonly waitingSyncs = new Map<number, WaitingSync>();
   private newFiles = 0;
 
   /** All that the folder holds now is durable. `path` has no symbolic link. */
@@ -108,8 +116,13 @@ export class WatchedFolder {
       case 'sync-write':
         this.recordWrite(call);
         break;
+      case 'sync-waits': {
+        const file = this.files.get(call.inode);
+        if (file !== undefined) this.waitingSyncs.set(call.thread, { file });
+        break;
+      }
       case 'sync':
-        this.sync(call.inode);
+        this.endSync(call.thread, call.inode);
         break;
       case 'sync-map': {
         const file = this.mapped(call.inodeNumber);
@@ -195,9 +208,17 @@ export class WatchedFolder {
     if (file === undefined) return;
     if (call.kind !== 'sync-write') this.closeEndedWrites(file);
     const size = sizeOf(file.inode);
-    const leastSize = Math.min(file.state.leastSize, size);
-    const isExtended = file.state.isExtended || (call.kind === 'resize' && call.size > size);
-    file.state = { ...file.state, leastSize, isExtended };
+    const beforeWrite = (state: FileState): FileState => ({
+      ...state,
+      leastSize: Math.min(state.leastSize, size),
+      isExtended: state.isExtended || (call.kind === 'resize' && call.size > size),
+    });
+    file.state = beforeWrite(file.state);
+    for (const waiting of this.waitingSyncs.values()) {
+      if (waiting.file !== file) continue;
+      waiting.outcome ??= { state: synced(contentOf(file.inode)), unsyncedSince: this.now };
+      waiting.outcome.state = beforeWrite(waiting.outcome.state);
+    }
     file.isWritten = true;
     file.isMapped ||= call.kind === 'map';
     this.isUsed ||= outside === undefined;
@@ -217,6 +238,23 @@ export class WatchedFolder {
     this.openCalls.set(call.thread, own);
   }
 
+  private endSync(thread: number, id: InodeId): void {
+    const waiting = this.waitingSyncs.get(thread);
+    this.waitingSyncs.delete(thread);
+    if (waiting?.outcome === undefined || waiting.file.inode.id !== id) {
+      this.sync(id);
+      return;
+    }
+    Object.assign(waiting.file, waiting.outcome);
+    this.names.sync(id);
+  }
+
+  /** More of the file has become durable than its waiting syncs would leave, and they must not take that back. */
+  private forgetWaitingSyncs(file: WatchedFile): void {
+    for (const [thread, waiting] of this.waitingSyncs)
+      if (waiting.file === file && waiting.outcome !== undefined) this.waitingSyncs.delete(thread);
+  }
+
   private sync(id: InodeId): void {
     const file = this.files.get(id);
     const outside = this.elsewhere.get(id);
@@ -225,6 +263,7 @@ export class WatchedFolder {
       /** Unless it was written, the old bytes are needed to notice a writer from outside. */
       if (file.isWritten) file.state = synced(contentOf(file.inode, 0, undefined, file.state.durable));
       file.unsyncedSince = file.isMapped ? this.now : undefined;
+      this.forgetWaitingSyncs(file);
     }
     this.names.sync(id);
   }
@@ -232,6 +271,7 @@ export class WatchedFolder {
   private syncRange(file: WatchedFile, { from, length }: Range): void {
     const bytes = contentOf(file.inode, from, length);
     file.state = withSyncedRange(file.state, sizeOf(file.inode), from, bytes);
+    this.forgetWaitingSyncs(file);
     this.names.sync(file.inode.id);
   }
 

@@ -96,6 +96,13 @@ static void on_sync(const Call *call, int descriptor) {
   REPORT_NEWS("sync %u %d " ID, call->pid, descriptor, ID_OF(status));
 }
 
+void report_waiting_sync(const Call *call) {
+  struct stat file;
+  int descriptor = call->data.args[0];
+  if (call->data.nr != SYS_msync && is_file(call, descriptor, &file))
+    REPORT_NEWS("sync-waits %u %d " ID, call->pid, descriptor, ID_OF(file));
+}
+
 static void on_sync_of_file_system(const Call *call, int descriptor) {
   struct stat status;
   if (stat_descriptor(call, descriptor, &status)) REPORT_NEWS("sync-all %u " ID, call->pid, ID_OF(status));

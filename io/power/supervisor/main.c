@@ -67,7 +67,9 @@ static void answer_call(const Call *call) {
 
 static void serve_call(void) {
   Call call = {0};
-  if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0 && !delay_if_sync(&call)) answer_call(&call);
+  if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_RECV, &call) != 0 || delay_if_sync(&call)) return;
+  report_delayed_syncs();
+  answer_call(&call);
 }
 
 /* The sync of a thread that was killed meanwhile has never happened. */

@@ -7,7 +7,7 @@
 /* A thread that is always busy delays each sync by LONGEST_WAIT_MS. */
 enum { MAX_WAITING = 64, LONGEST_WAIT_MS = 30 };
 
-static struct { Call call; long long until_ms; } waiting[MAX_WAITING];
+static struct { Call call; long long until_ms; bool is_reported; } waiting[MAX_WAITING];
 static int waiting_count;
 
 static long long now_ms(void) {
@@ -51,11 +51,20 @@ bool delay_if_sync(const Call *call) {
   bool is_sync = call->data.arch == OWN_ARCHITECTURE && (number == SYS_fsync || number == SYS_fdatasync || number == SYS_msync);
   if (!is_sync || waiting_count == MAX_WAITING) return false;
   waiting[waiting_count].call = *call;
+  waiting[waiting_count].is_reported = false;
   waiting[waiting_count++].until_ms = now_ms() + LONGEST_WAIT_MS;
   return true;
 }
 
 bool has_delayed_sync(void) { return waiting_count > 0; }
+
+void report_delayed_syncs(void) {
+  for (int i = 0; i < waiting_count; i++) {
+    bool is_news = !waiting[i].is_reported && ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_ID_VALID, &waiting[i].call.id) == 0;
+    if (is_news) report_waiting_sync(&waiting[i].call);
+    waiting[i].is_reported = true;
+  }
+}
 
 bool take_due_sync(Call *call) {
   if (waiting_count == 0) return false;

@@ -51,10 +51,14 @@ int install_filter(void);
 
 /* calls.c: reports the call if it matters. Returns 0 if the kernel is to carry it out, or else the error that it gets. */
 int examine(const Call *call);
+/* calls.c: tells the harness that this sync has begun, so that it does not count for later writes. */
+void report_waiting_sync(const Call *call);
 
 /* slow-syncs.c: keeps a sync waiting, and gives it back when its time has come. */
 bool delay_if_sync(const Call *call);
 bool has_delayed_sync(void);
+/* Called before another call overtakes them. */
+void report_delayed_syncs(void);
 bool take_due_sync(Call *call);
 
 /* caller.c: each returns false if there is no such thing, and tells the harness if the process does not let us look. */

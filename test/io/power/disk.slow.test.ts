@@ -20,6 +20,15 @@ const STORED = 'write("a", "old"); sync("a"); ';
 const REPLACED = `${STORED}write("t", "new"); sync("t"); os.rename("t", "a"); `;
 const MAPPED = `${STORED}memory = mmap.mmap(os.open("a", os.O_RDWR), 0); memory[:] = b"new"; `;
 const POOL = 'from concurrent.futures import ThreadPoolExecutor; pool = ThreadPoolExecutor(1); ';
+/** A thread syncs `a` through the descriptor 77. The next line runs once the kernel shows it in that call, or after its end. */
+const DURING_SYNC = `import threading
+write("a", "old"); os.dup2(os.open("a", os.O_RDONLY), 77)
+syncer = threading.Thread(target=os.fsync, args=[77]); syncer.start()
+def is_in_sync():
+    try: return open(f"/proc/self/task/{syncer.native_id}/syscall").read().split()[1:2] == [hex(77)]
+    except OSError: return True
+while not is_in_sync(): pass
+`;
 
 test.each([
   ['a new file', 'write("a", "new")', {}, ['bytes of a', 'creation of a']],
@@ -42,6 +51,19 @@ test.each([
     `${POOL}pool.submit(write, "a", "old", 0, os.O_DSYNC).result(); write("a", "new")`,
     { a: 'old' },
     ['bytes of a'],
+  ],
+  ['an append that overtakes a sync', `${DURING_SYNC}write("a", "new")`, { a: 'old' }, ['bytes of a']],
+  [
+    'an append that overtakes a sync, and has its own',
+    `${DURING_SYNC}write("a", "new"); sync("a")`,
+    { a: 'oldnew' },
+    [],
+  ],
+  [
+    'a write with O_DSYNC that overtakes a sync',
+    `${DURING_SYNC}write("a", "new", flags=os.O_DSYNC)`,
+    { a: 'oldnew' },
+    [],
   ],
   ['a mapping', MAPPED, { a: 'old' }, ['bytes of a']],
   ['a mapping with msync', `${MAPPED}memory.flush()`, { a: 'new' }, []],
