@@ -11,9 +11,11 @@ import { Dispatcher } from './dispatcher.ts';
 import { inThisThread, type Job, JobDoer, type JobResults, type JobRunner } from './jobs.ts';
 import type { Done } from './worker.ts';
 
-export function workerPool(workers: number): JobRunner {
+export const workerPool = (workers: number): JobRunner => (workers <= 1 ? inThisThread() : threadPool(workers));
+
+/** Starts a thread even for one worker, so that this thread stays free. Only a system that cannot be sent is run here. */
+export function threadPool(workers: number): JobRunner {
   const here = inThisThread();
-  if (workers <= 1) return here;
   const threads = new Dispatcher(Array.from({ length: workers }, inAnotherThread));
   const isKept = (job: Job): boolean => 'draft' in job && systemInThread(job.draft) !== undefined;
   return { do: (job) => (isKept(job) ? here : threads).do(job), close: () => threads.close() };

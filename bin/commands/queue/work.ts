@@ -24,8 +24,8 @@ import { throughRestarts } from '../../../runs/queue/restarts.ts';
 import { install, isInstalled, QUEUE, QUIET } from '../../../runs/queue/tables.ts';
 import { VERSION } from '../../../runs/version.ts';
 import type { JobRunner } from '../../../sims/workers/jobs.ts';
-import { withRunner } from '../../output/runner.ts';
-import { note } from '../../output/terminal.ts';
+import { threadPool } from '../../../sims/workers/worker-pool.ts';
+import { note, progressLine } from '../../output/terminal.ts';
 
 export interface WorkOptions extends DatabaseChoice, WorkerOptions {
   readonly stay?: boolean;
@@ -44,9 +44,15 @@ export async function work(options: WorkOptions): Promise<number> {
     if (stay) await install(database);
     else if (!(await isInstalled(database)))
       throw new DatabaseProblem('nothing was ever enqueued here', 'enqueue a campaign first, or wait for one: --stay');
-    return withRunner(threads, ({ runner, show }) =>
-      new Worker(database, runner, show, options.draft).work(threads, stay),
-    );
+    /** The worker listens to signals itself, because it has more patience after SIGTERM than other commands. */
+    const runner = threadPool(threads);
+    const progress = progressLine();
+    try {
+      return await new Worker(database, runner, progress.show, options.draft).work(threads, stay);
+    } finally {
+      progress.done();
+      await runner.close();
+    }
   });
 }
 

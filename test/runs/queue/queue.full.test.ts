@@ -164,10 +164,15 @@ describe.skipIf(server === undefined)(title, () => {
     const retried = { code: 0, said: expect.stringContaining('1 block that was given up is tried again') };
     expect(await here(() => enqueue(strict, { ...plan, retry: true }))).toMatchObject(retried);
 
+    await postgres.query('begin; lock finality.blocks in share mode', 'failing');
     const { child, ended } = work(database);
-    await stoppedInABlock('failing', child, 1);
+    const waitsToKeepItsBlock = `select from pg_locks where relation = 'finality.blocks'::regclass and not granted`;
+    while (child.exitCode === null && (await postgres.query(waitsToKeepItsBlock, 'failing')).length === 0)
+      await pause(20);
     child.kill('SIGTERM');
-    child.kill('SIGCONT');
+    /** Other commands give up five seconds after this signal. */
+    await pause(6_000);
+    await postgres.query('commit', 'failing');
     const finished = expect.stringContaining('1 block done here; SIGTERM');
     expect(await ended, 'told to end, a worker ends its block').toMatchObject({ code: 0, err: finished });
     expect(await postgres.query('select from finality.workers', 'failing')).toEqual([]);
