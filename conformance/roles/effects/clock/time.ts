@@ -42,6 +42,8 @@ export class Time {
   downtime: Promise<void> | undefined;
   /** The form in which the fault has struck. */
   wait: Wait | undefined;
+  /** The time at the end of the run has begun to pass. */
+  isRunningOut = false;
   private readonly run: Host;
   private readonly offered = new Set<string>();
   private readonly seen = new Set<string>();
@@ -127,6 +129,7 @@ export class Time {
   finish(tend: () => Promise<void>): Promise<void> {
     return this.run.inBackground(async () => {
       await this.keeper.rest(0);
+      this.isRunningOut = true;
       await this.pass(this.length, { afterStep: tend });
       const running = this.started.filter(({ exit }) => exit === undefined);
       const over = Promise.all(running.map(({ exited }) => exited));

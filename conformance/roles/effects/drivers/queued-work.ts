@@ -6,7 +6,8 @@
  * it has done what was promised (`finish`). docs/workers.md gives their lengths. Three terms are used here:
  * - The worker's *routine* is what it sends without a job, such as polls and heartbeats.
  * - A *turn* is the time in which a worker that polls has surely looked at its queue. It is 0 for one that the queue wakes.
- * - *Progress* is a fault, a change at a provider, a request, or the end of a race. `finish` counts its time from the latest one.
+ * - *Progress* is a fault, a change at a provider, a request, a retry that gets a clear response, or the end of a race. `finish`
+ *   counts its time from the latest one.
  */
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { faultNamed } from '../../../search/faults.ts';
@@ -26,6 +27,7 @@ import {
 import { deliveriesIn, firstJobCallIn, hasFaultAtWorker, isJobCall, isTellingProviderCall } from '../history/jobs.ts';
 import type { Arrival } from '../sandbox/callers.ts';
 import type { ClientHistory } from './driver.ts';
+import { PollInterval } from './poll-interval.ts';
 import { awaitQuiet } from './quiet.ts';
 import type { RunParts } from './run-parts.ts';
 import type { Workers } from './workers.ts';
@@ -36,8 +38,6 @@ interface Host extends RunParts {
 
 /** Between two looks at the worker's processes. */
 const LOOK_MS = 25;
-/** A worker that begins its job so soon after the response is woken by its queue, and does not poll. */
-const PROMPT_MS = 100;
 /** Times `limits.settleMs`: how long a worker has for the retry of a call whose outcome it does not know. */
 const RETRY_SETTLES = 4;
 /** During an outage, each pause of a worker may be so many times as long as the one before. */
@@ -58,13 +58,8 @@ const mayBeUnfinished = (violation: Violation): boolean =>
 
 export class QueuedWork {
   private readonly context: Host;
-  /** When the worker first went idle. All times here are on the program's clock. */
-  private readyAt: number | undefined;
-  /** When `finish` was first called, so a job had been queued by then. */
-  private firstWaitAt: number | undefined;
-  /** The calls of the worker that are not its routine, each with the number of events before it came. */
-  private readonly arrivals: { readonly label: string; readonly at: number; readonly eventCount: number }[] = [];
-  /** The kinds of those calls, and when a new kind last came. */
+  private readonly interval = new PollInterval();
+  /** The kinds of the worker's calls that are not its routine, and when a new kind last came. All times are on the program's clock. */
   private readonly visitedPlaces = new Set<string>();
   private latestNewPlaceAt = -Infinity;
   /** How many waits of `letWorkerGoOn` have begun and ended. A call is held during each. */
@@ -76,35 +71,16 @@ export class QueuedWork {
     this.context = context;
   }
 
-  /**
-   * Estimates the interval of the worker's polls. It is 0 if the worker began its first job at once. Otherwise the worker has slept
-   * from the moment when it was ready until that job, and this is taken for one interval.
-   */
   get pollMs(): number {
-    const { readyAt, firstWaitAt, firstJobAt } = this;
-    if (readyAt === undefined || firstWaitAt === undefined || firstJobAt === undefined) return 0;
-    const wasPrompt = firstJobAt - firstWaitAt <= PROMPT_MS;
-    return wasPrompt ? 0 : firstJobAt - readyAt;
-  }
-
-  /**
-   * When the first call of the first job arrived. Its event does not tell, since the call may have been held before it was
-   * recorded.
-   */
-  private get firstJobAt(): number | undefined {
-    const { events } = this.context;
-    const firstCall = firstJobCallIn(events);
-    const index = firstCall === undefined ? -1 : events.indexOf(firstCall);
-    const itsArrival = this.arrivals.findLast(
-      ({ label, eventCount }) => label === firstCall?.label && eventCount <= index,
-    );
-    return (itsArrival ?? this.arrivals[0])?.at;
+    return this.interval.msIn(this.context.events);
   }
 
   /** Told of each call of the worker that is not its routine. */
   noteArrival({ place, label }: Arrival): void {
+    const { time, events } = this.context;
     const at = this.context.now();
-    this.arrivals.push({ label, at, eventCount: this.context.events.length });
+    /** Work that begins only in the time at the end of a run, such as an expiry, was not due earlier. So it tells nothing of the polls. */
+    if (time?.isRunningOut !== true) this.interval.calls.push({ label, at, eventCount: events.length });
     if (!this.visitedPlaces.has(place)) this.latestNewPlaceAt = at;
     this.visitedPlaces.add(place);
   }
@@ -118,7 +94,7 @@ export class QueuedWork {
     /** Without a database or Redis, the harness sees no statements, so there is hardly a routine to learn. */
     const quietMs = deployment.stores.length > 0 ? spec.limits.settleMs : 2 * LOOK_MS;
     await polls.learningRoutine(() => this.awaitAsleep(quietMs, () => deployment.routine.size));
-    this.readyAt = context.now() - quietMs;
+    this.interval.readyAt = context.now() - quietMs;
   }
 
   /** While a call is held for a race, the worker gets the time to notice a job and to work on it as far as it can. */
@@ -177,7 +153,7 @@ export class QueuedWork {
   async finish(read: ReadHistory, afterWait: () => Promise<unknown> = async () => {}): Promise<void> {
     const { context } = this;
     if (context.spec.worker === undefined) return;
-    this.firstWaitAt ??= context.now();
+    this.interval.firstWaitAt ??= context.now();
     await context.inBackground(async () => {
       /** If nothing has happened since an earlier call of `finish`, the program is still idle, and the first wait is skipped. */
       let mustWait = this.noteProgress();
@@ -195,9 +171,10 @@ export class QueuedWork {
         const allowedMs = isBehind ? this.msForMissingWork : this.msForDuplicateWork;
         if (waitedMs < allowedMs) continue;
         if (isPollToCome && (isBehind || this.mayRetry) && waitedMs < this.msForUnknownPoll) continue;
-        if (isBehind) this.noteWait();
-        else await this.awaitSlowRetry();
-        if (isBehind || !this.hasUnnotedProgress) return;
+        if (isBehind) return this.noteWait();
+        const hasWaited = await this.awaitSlowRetry();
+        const hasFallenBehind = hasWaited && (await this.isBehind(read));
+        if (!hasFallenBehind && !this.hasUnnotedProgress) return;
       }
     });
   }
@@ -274,16 +251,18 @@ export class QueuedWork {
   /**
    * On a busy machine a worker may still be on its way to a retry when the time for that is over. So it gets up to `limits.repairMs`
    * more, until it has neither computed nor made a new kind of call for `limits.settleMs`. A clock waits for it in any case.
+   * Returns whether it has waited.
    */
-  private async awaitSlowRetry(): Promise<void> {
+  private async awaitSlowRetry(): Promise<boolean> {
     const { context } = this;
-    if (context.time !== undefined || !this.mayRetry) return;
+    if (context.time !== undefined || !this.mayRetry) return false;
     const { settleMs, repairMs } = context.spec.limits;
     const firstEvent = context.events.length;
     const giveUpAt = context.now() + repairMs;
     const kindsOfCalls = () => new Set(callsIn(context.events.slice(firstEvent)).map(({ label }) => label)).size;
     context.disturbed(repairMs);
     await this.awaitAsleep(settleMs, kindsOfCalls, () => this.hasUnnotedProgress || context.now() >= giveUpAt);
+    return true;
   }
 
   /**
@@ -305,7 +284,11 @@ export class QueuedWork {
   }
 
   private get lastProviderCall(): CallEvent | undefined {
-    return callsIn(this.context.events).findLast((call) => call.worker !== undefined && isTellingProviderCall(call));
+    return this.providerCalls.at(-1);
+  }
+
+  private get providerCalls(): readonly CallEvent[] {
+    return callsIn(this.context.events).filter((call) => call.worker !== undefined && isTellingProviderCall(call));
   }
 
   private get hasBegunJob(): boolean {
@@ -313,7 +296,9 @@ export class QueuedWork {
   }
 
   private get progressCount(): number {
-    return this.context.events.filter(isProgress).length + this.holds.ended;
+    const unclear = this.providerCalls.map(isUnclear);
+    const clearedUp = unclear.filter((isOpen, index) => isOpen && unclear[index + 1] === false);
+    return this.context.events.filter(isProgress).length + clearedUp.length + this.holds.ended;
   }
 
   private get hasUnnotedProgress(): boolean {
@@ -376,12 +361,19 @@ export class QueuedWork {
       const all = [...violations, ...consequences];
       /** A program that fails even without faults has promised nothing to wait for. */
       const hasFailedOutright = all.some(({ rule }) => rule === 'EFFECT-WORKS');
-      return all.some(mayBeUnfinished) && !hasFailedOutright;
+      return all.some((each) => mayBeUnfinished(each) && !this.waitsForTime(each)) && !hasFailedOutright;
     } catch (error) {
       /** A query may fail until the job has made what it reads, such as a table. */
       if (error instanceof CouldNotRun) return this.context.now() - this.progress.at < spec.limits.repairMs;
       throw error;
     }
+  }
+
+  /** Under a clock, an invariant with `eventually` is due only once the time at the end of the run has passed. */
+  private waitsForTime({ rule, name }: Violation): boolean {
+    const { spec, time } = this.context;
+    if (rule !== 'EFFECT-INVARIANT' || time === undefined || time.isRunningOut) return false;
+    return spec.always.some((invariant) => invariant.name === name && invariant.eventually === true);
   }
 
   /** Tells the reader of a failure that the harness has waited in vain. Under a clock, the steps of the clock show that. */

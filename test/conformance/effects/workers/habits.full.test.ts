@@ -138,6 +138,12 @@ describe('a late retry under a new key is seen', () => {
   });
 });
 
+test('a job has the time to end after a late retry under its old key', async () => {
+  const sql = 'select id from orders where id not in (select id from jobs union select id from receipts)';
+  const run = await played(shop('labours slow-receipt', 0.1, { always: { 'has-receipt': { sql } } }), 'reply-lost');
+  expect(run.broken).toEqual([]);
+});
+
 describe('a worker that ends with 0', () => {
   test('after each job is started again', async () => {
     const run = await played(shop('one-job', 0.1), 'repeat', 'pay/request#1');

@@ -12,6 +12,7 @@ every POLL seconds. HABITS names what it does beside that:
   queues-early  a mistake: the job is queued before the order is committed, and a job without an order is dropped
   late-retry    a mistake: after an error the worker waits for four seconds, and charges under a new key
   labours       after an error the worker computes for eight seconds, with short pauses, as it may on a busy machine
+  slow-receipt  the worker writes a receipt five seconds after it has removed the job
 """
 import os
 import sys
@@ -102,6 +103,9 @@ def work():
                     labour()
                 time.sleep(4 if "late-retry" in HABITS else 0.05)
             db.execute("delete from jobs where id = %s", (order,))
+            if "slow-receipt" in HABITS:
+                time.sleep(5)
+                db.execute("insert into receipts values (%s)", (order,))
             if "one-job" in HABITS:
                 return
         time.sleep(float(os.environ["POLL"]))

@@ -1,0 +1,42 @@
+/** A worker whose only job is to let holds expire. Waiting for that job would let the holds lapse before they are looked at. */
+import { expect, test } from 'vitest';
+import type { EffectsFile } from '../../../../conformance/roles/index.ts';
+import { failedIn, HEAD, tester } from '../tested.ts';
+import { PROGRAMS } from './files.ts';
+
+const { tested } = tester();
+
+const HOLD = { call: 'POST /hold/{order}' };
+const ONE_HOLDER = { sql: "select id from holds where state = 'held' offset 1" };
+const NOTHING_HELD = { sql: "select id from holds where state = 'held'", eventually: true };
+
+const seat = (STYLE: 'right' | 'wrong', more: Partial<EffectsFile>): EffectsFile => ({
+  ...HEAD,
+  version: 2,
+  cwd: PROGRAMS,
+  clock: '10m',
+  env: { STYLE },
+  serve: { run: 'python3 -B seat-holds.py', port: 'env:PORT' },
+  worker: 'python3 -B seat-holds.py work',
+  database: {
+    kind: 'postgres',
+    env: 'DATABASE_URL',
+    setup: "psql {database.url} -c 'create table holds(id text, state text, until float)'",
+  },
+  ...more,
+});
+
+test('a second hold is seen, although the worker lets both expire at the end', async () => {
+  const file = seat('wrong', { actions: { hold: HOLD }, always: { 'one-holder': ONE_HOLDER } });
+  const { result, text } = await tested(file, { only: 'repeat', depth: 1 });
+  expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.one-holder']);
+});
+
+test('an invariant with "eventually" does not keep the next action waiting until the hold has expired', async () => {
+  const file = seat('right', {
+    actions: { hold: HOLD, confirm: { call: 'POST /confirm/{order}', after: 'hold' } },
+    always: { 'one-holder': ONE_HOLDER, 'nothing-held': NOTHING_HELD },
+  });
+  const { exitCode, text } = await tested(file, { only: 'followed', depth: 1 });
+  expect(exitCode, text).toBe(0);
+});
