@@ -14,6 +14,7 @@ const seat = (STYLE: 'right' | 'wrong', more: Partial<EffectsFile>): EffectsFile
   ...HEAD,
   version: 2,
   cwd: PROGRAMS,
+  effects: {},
   clock: '10m',
   env: { STYLE },
   serve: { run: 'python3 -B seat-holds.py', port: 'env:PORT' },
