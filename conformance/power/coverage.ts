@@ -63,14 +63,18 @@ export class PowerCoverage {
     this.note({ whyNot });
   }
 
-  noteDisk({ isUsed, syncs, outside, impliedName, doubt }: DiskUse): void {
+  noteDisk({ isUsed, syncs, outside, impliedName, syncedByQuery, doubt }: DiskUse): void {
+    const masked =
+      syncedByQuery === undefined
+        ? null
+        : `a "list" or "always" command has synced ${syncedByQuery} for the target, which hides a missing sync: let it only read`;
     this.note({
       isUsed,
       hasSynced: syncs > 0,
       writtenOutside: fewOf([...outside.keys()]),
       syncedOutside: fewOf([...outside].flatMap(([path, isSynced]) => (isSynced ? [path] : []))),
       impliedNames: impliedName === undefined ? [] : [impliedName],
-      whyNot: doubt === undefined ? null : `nothing was rolled back: ${doubt}`,
+      whyNot: doubt === undefined ? masked : `nothing was rolled back: ${doubt}`,
     });
   }
 

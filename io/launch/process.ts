@@ -24,6 +24,8 @@ export interface Launch {
   readonly dataDir?: string;
   /** It only looks at the data folder, so it is not supervised, and outlives a cut of the power. */
   readonly isObserver?: boolean;
+  /** The harness runs it to read the target's state. It is supervised, since it may write too, but it must not sync for the target. */
+  readonly isQuery?: boolean;
   /** Words before the shell that make it run elsewhere, as in a namespace. */
   readonly prefix?: readonly string[];
   /** The user and group that it runs as, if the harness is root. */
@@ -86,7 +88,7 @@ export class Process {
     });
     this.child = child;
     /** A process that could not be started has no streams. */
-    if (child.stdio?.[3]) supervision?.attach(child.stdio[3] as Socket);
+    if (child.stdio?.[3]) supervision?.attach(child.stdio[3] as Socket, launch.isQuery === true);
     if (kind === 'script') child.unref();
     /** Writing to a process that has ended fails; its end is reported by `exited`. */
     child.stdin?.on('error', () => {});

@@ -5,8 +5,8 @@ export interface Supervision {
   /** The program that is put before the command. */
   readonly program: string;
   beforeStart(): void;
-  /** The other end of that program's descriptor 3. */
-  attach(socket: Socket): void;
+  /** `socket` is the other end of that program's descriptor 3. `isQuery` is that of the `Launch`. */
+  attach(socket: Socket, isQuery: boolean): void;
 }
 
 /** By data folder. */

@@ -32,12 +32,16 @@ export interface DiskUse {
   readonly outside: Map<string, boolean>;
   /** A new name whose folder was not synced by the end of a case. At a cut, that sync may have been about to come. */
   impliedName: string | undefined;
+  /** A file with unsynced writes of the target that a query has synced, so that no cut could lose them. */
+  syncedByQuery: string | undefined;
   /** Why a cut has rolled back nothing, or would not have. */
   doubt: string | undefined;
 }
 
 /** After SIGKILL the kernel needs a moment, and a long one on a busy machine. */
 const DYING_MS = 30_000;
+/** A supervisor ends a moment after the last of its processes. */
+const ENDING_MS = 5_000;
 const GO_ON = '\n';
 
 function impliedNameIn({ names, root }: WatchedFolder): string | undefined {
@@ -55,6 +59,7 @@ export class Disk implements Supervision {
     wasRefusedQueues: false,
     outside: new Map(),
     impliedName: undefined,
+    syncedByQuery: undefined,
     doubt: undefined,
   };
   /**
@@ -98,9 +103,10 @@ export class Disk implements Supervision {
     });
   }
 
-  attach(socket: Socket): void {
+  attach(socket: Socket, isQuery = false): void {
+    const queryBegan = isQuery ? this.now : undefined;
     const line = (text: string): void => {
-      if (socket.writable && this.orDoubt(() => this.letsPass(callIn(text))) !== false) socket.write(GO_ON);
+      if (socket.writable && this.orDoubt(() => this.letsPass(callIn(text), queryBegan)) !== false) socket.write(GO_ON);
     };
     const lines = new Lines({ line, bad: () => {} });
     socket.on('data', (chunk: Buffer) => lines.write(chunk));
@@ -116,6 +122,11 @@ export class Disk implements Supervision {
   syncAll(): void {
     this.noteImpliedName();
     this.orDoubt(() => this.watched?.syncAll());
+  }
+
+  /** Whether a supervised process runs on. Ask it when every command has ended. */
+  async hasDaemon(): Promise<boolean> {
+    return (await within(Promise.all(this.supervisors.values()), ENDING_MS)) === undefined;
   }
 
   /** Kills every supervised process, also daemons. The machine runs on, so what was not synced stays so. */
@@ -175,12 +186,16 @@ export class Disk implements Supervision {
     return result;
   }
 
-  private letsPass(call: Call): boolean {
+  /** `queryBegan`: if a query makes the call, when that was started, by the count of `now`. */
+  private letsPass(call: Call, queryBegan: number | undefined): boolean {
     const { watched, use } = this;
     use.wasRefusedQueues ||= call.kind === 'refused';
     if (watched === undefined || use.doubt !== undefined) return true;
     const synced = watched.begin(call);
     if (synced !== undefined) use.syncs++;
+    const syncsForTarget =
+      call.kind === 'sync' && queryBegan !== undefined && watched.wasUnsyncedAt(queryBegan, call.inode);
+    if (syncsForTarget) use.syncedByQuery ??= synced && shapeOf(readable(synced.path));
     const heldAt = synced && this.atSync?.({ ...synced, isWrite: call.kind === 'sync-write' });
     if (heldAt !== 'before') watched.record(call);
     return heldAt === undefined;

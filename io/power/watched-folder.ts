@@ -176,6 +176,13 @@ export class WatchedFolder {
     return path.startsWith(`${this.path}/`) ? path.slice(this.path.length + 1, -1) : undefined;
   }
 
+  /** Whether the file has unsynced bytes, and has had them since that moment at least. Of a mapped file that is not known. */
+  wasUnsyncedAt(moment: number, id: InodeId): boolean {
+    const file = this.files.get(id);
+    if (file?.unsyncedSince === undefined || file.unsyncedSince > moment || file.isMapped) return false;
+    return !contentOf(file.inode).equals(file.state.durable);
+  }
+
   close(): void {
     for (const inode of this.inodes.values()) release(inode);
     this.inodes.clear();

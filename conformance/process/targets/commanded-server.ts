@@ -17,6 +17,7 @@ const AGAIN_MS = 500;
 
 export class CommandedServer implements Server {
   readonly cannotCrash: string | null;
+  readonly cannotLosePower: string | null;
   readonly network: Network | null;
   readonly standby?: NonNullable<Server['standby']>;
   private readonly commands: HttpCommands;
@@ -45,6 +46,10 @@ export class CommandedServer implements Server {
     this.cannotCrash =
       commands.start === undefined
         ? 'it cannot be killed: give --start-cmd, and --kill-cmd if the server does not stay in the foreground'
+        : null;
+    this.cannotLosePower =
+      at === null
+        ? 'the server behind the adapter ran before the test: let the adapter start it in FINALITY_DATA_DIR, and leave out --start-cmd'
         : null;
   }
 

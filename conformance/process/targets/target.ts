@@ -76,6 +76,8 @@ export interface Service {
 export interface Server {
   /** Why it cannot be killed and started again; null if it can. */
   readonly cannotCrash: string | null;
+  /** Why `--power-loss` cannot reach it, even if it can be killed; null if it can. */
+  readonly cannotLosePower: string | null;
   /** The data folder that the harness has started it with; empty if it has not. */
   readonly dataDir: string;
   /** As SIGKILL; resolves once nothing answers any more. */

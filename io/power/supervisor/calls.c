@@ -35,15 +35,33 @@ static char *in_hex(const char *text, char *into) {
   return into;
 }
 
+/* O_SYNC includes the bit of O_DSYNC. */
+static bool is_synchronous(int flags, int write_flags) { return (flags & O_DSYNC) || (write_flags & (WRITE_DSYNC | WRITE_SYNC)); }
+
+static bool is_synchronous_write(const Call *call, int write_flags) {
+  struct stat file;
+  long long position;
+  int flags, descriptor = call->data.args[0];
+  return is_file(call, descriptor, &file) && read_descriptor_state(call, descriptor, &position, &flags) && is_synchronous(flags, write_flags);
+}
+
+bool is_sync(const Call *call) {
+  if (call->data.arch != OWN_ARCHITECTURE) return false;
+  switch (call->data.nr) {
+    case SYS_fsync: case SYS_fdatasync: case SYS_msync: case SYS_sync: case SYS_syncfs: return true;
+    case SYS_write: case SYS_pwrite64: case SYS_writev: case SYS_pwritev: return is_synchronous_write(call, 0);
+    case SYS_pwritev2: return is_synchronous_write(call, call->data.args[5]);
+    default: return false;
+  }
+}
+
 static void on_write(const Call *call, int descriptor, long long offset, uint64_t length, int write_flags) {
   struct stat file;
   long long position;
   int flags;
   if (!is_file(call, descriptor, &file) || !read_descriptor_state(call, descriptor, &position, &flags)) return;
   if ((flags & O_ACCMODE) == O_RDONLY) return;
-  /* O_SYNC includes the bit of O_DSYNC. */
-  bool is_synchronous = (flags & O_DSYNC) || (write_flags & (WRITE_DSYNC | WRITE_SYNC));
-  if (!is_synchronous) return report_plain_write(call, descriptor, &file);
+  if (!is_synchronous(flags, write_flags)) return report_plain_write(call, descriptor, &file);
   if ((flags & O_APPEND) || (write_flags & WRITE_APPEND)) offset = file.st_size;
   else if (offset == AT_OWN_POSITION) offset = position;
   if (length == 0 || offset < 0) return;
@@ -99,7 +117,8 @@ static void on_sync(const Call *call, int descriptor) {
 void report_waiting_sync(const Call *call) {
   struct stat file;
   int descriptor = call->data.args[0];
-  if (call->data.nr != SYS_msync && is_file(call, descriptor, &file))
+  bool syncs_one_file = call->data.nr == SYS_fsync || call->data.nr == SYS_fdatasync;
+  if (syncs_one_file && is_file(call, descriptor, &file))
     REPORT_NEWS("sync-waits %u %d " ID, call->pid, descriptor, ID_OF(file));
 }
 

@@ -47,9 +47,7 @@ static bool has_unread_call(void) {
 }
 
 bool delay_if_sync(const Call *call) {
-  int number = call->data.nr;
-  bool is_sync = call->data.arch == OWN_ARCHITECTURE && (number == SYS_fsync || number == SYS_fdatasync || number == SYS_msync);
-  if (!is_sync || waiting_count == MAX_WAITING) return false;
+  if (waiting_count == MAX_WAITING || !is_sync(call)) return false;
   waiting[waiting_count].call = *call;
   waiting[waiting_count].is_reported = false;
   waiting[waiting_count++].until_ms = now_ms() + LONGEST_WAIT_MS;

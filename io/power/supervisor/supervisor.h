@@ -51,6 +51,8 @@ int install_filter(void);
 
 /* calls.c: reports the call if it matters. Returns 0 if the kernel is to carry it out, or else the error that it gets. */
 int examine(const Call *call);
+/* calls.c: whether the call makes something durable. A write with O_DSYNC does so too. */
+bool is_sync(const Call *call);
 /* calls.c: tells the harness that this sync has begun, so that it does not count for later writes. */
 void report_waiting_sync(const Call *call);
 

@@ -1,5 +1,5 @@
 /** `test effects --power-loss` on programs that keep their state in SQLite under `{dir}`. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { program, user } from './user.ts';
 
 const SOME = ['--only', 'kill-after,restart,power-cut-before-sync,power-cut-amid-sync,power-cut-after-sync'];
@@ -41,6 +41,30 @@ test.each([
 test('a server that answers before its commit is synced loses the credit', () => {
   expect(tester(wallet('NORMAL', 'one-commit')).tested('--power-loss', '--only', 'restart')).toEqual(
     said(1, /wallet.db-wal were not synced; a plain kill at the same place passes/),
+  );
+});
+
+describe.each(['a script', 'an action'])('%s that ends by itself gets a cut after it has reported success', (form) => {
+  function crediting(synchronous: string) {
+    const command = (verb: string) => `python3 ${program('credit.py')} ${verb} {dir} {order} ${synchronous}`;
+    const list = { run: command('list') };
+    return form === 'a script'
+      ? { run: command('add'), effects: { credit: { list } } }
+      : { actions: { add: { run: command('add'), makes: 'credit' } }, books: { credit: list } };
+  }
+
+  test.each([
+    ['OFF', said(1, /credit is missing.*wallet.db were not synced; a plain kill at the same place passes/)],
+    ['EXTRA', said(0, /of a power cut \([1-9]\d* were made/)],
+  ])('with synchronous = %s', (synchronous, expected) => {
+    expect(tester(crediting(synchronous)).tested('--power-loss', '--only', 'restart')).toEqual(expected);
+  });
+});
+
+test('a daemon that "setup" starts is not killed by a cut and then missed', () => {
+  const file = { ...payer('FULL'), setup: 'env -i setsid sleep 600 </dev/null >/dev/null 2>&1 & sleep 1' };
+  expect(tester(file).tested('--power-loss', '--only', 'kill-after')).toEqual(
+    said(2, /"setup" has left a process running/),
   );
 });
 

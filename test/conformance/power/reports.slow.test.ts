@@ -2,9 +2,9 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fullTest } from '../../level.ts';
-import { inRepository, ledger, RESTARTS, user } from './user.ts';
+import { inRepository, ledger, program, RESTARTS, user } from './user.ts';
 
 const RIGHT = 'rename-file-folder';
 const said = (code: number, text: RegExp) => ({ code, text: expect.stringMatching(text) });
@@ -72,6 +72,38 @@ test('if a process outside the supervisor writes into the folder, the run is inc
       2,
       /nothing was rolled back: foreign was made, replaced or removed by a process that the harness has not started/,
     ),
+  );
+});
+
+describe('hooks with a "list" command', () => {
+  function tested(way: string, more: object = {}) {
+    const { run, written } = user();
+    const list = { run: `python3 ${program('syncing-list.py')} {order}`, state: '/state' };
+    const pay = { list: { ...list, held: ['held'], stands: ['paid'], gone: ['void'] } };
+    const file = { format: 'composite-finality/effects', version: 2, run: ledger(way).replace('hooks:', '') };
+    written('hooks.effects.json', JSON.stringify({ ...file, effects: { pay }, ...more }));
+    return run('test', 'sink', 'hooks:hooks.effects.json', ...RESTARTS, '--power-loss');
+  }
+
+  fullTest('do not pass by a sync that only this command makes', () => {
+    expect(tested('append')).toEqual(said(2, /a "list" or "always" command has synced books for the target/));
+  });
+
+  fullTest('pass if they sync themselves', () => {
+    expect(tested('append-fsync')).toEqual(said(0, /of a power cut \([1-9]\d* were made/));
+  });
+
+  fullTest('are not judged if "setup" leaves a daemon', () => {
+    const setup = 'setsid sleep 600 </dev/null >/dev/null 2>&1 & sleep 1';
+    expect(tested('append-fsync', { setup })).toEqual(said(2, /"setup" has left a process running/));
+  });
+});
+
+fullTest('the server behind an adapter cannot lose power', () => {
+  const target = `stdio:python3 ${inRepository('starters/log.py')}`;
+  const commands = ['--start-cmd', 'true', '--kill-cmd', 'true'];
+  expect(user().run('test', 'log', target, ...commands, '--case', 'crash-keeps-decisions', '--power-loss')).toEqual(
+    said(2, /the server behind the adapter ran before the test/),
   );
 });
 

@@ -1,5 +1,5 @@
 /** Real processes under the supervisor, and what a cut leaves of their folder. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -123,6 +123,28 @@ test.each([
   });
   await disk.cut();
   expect(filesIn(disk.folder)).toEqual({ a: left });
+});
+
+test.each([
+  ['a write with O_DSYNC', 'os.write(77, b"new")'],
+  ['syncfs', 'ctypes.CDLL(None).syncfs(77)'],
+])('%s takes time, in which another thread can act', async (_, call) => {
+  const disk = newDisk();
+  const overtaken: boolean[] = [];
+  disk.atSync = () => void overtaken.push(existsSync(join(disk.folder, `acted-${overtaken.length}`)));
+  /** On a busy machine the other thread may not get a processor in time, so there are many rounds. */
+  const rounds = `import ctypes, threading
+os.dup2(os.open("a", os.O_WRONLY | os.O_CREAT | os.O_DSYNC), 77)
+def is_in_call(thread):
+    try: return open(f"/proc/self/task/{thread.native_id}/syscall").read().split()[1:2] == [hex(77)]
+    except OSError: return True
+for round in range(40):
+    storer = threading.Thread(target=lambda: ${call}); storer.start()
+    while not is_in_call(storer): pass
+    os.mkdir(f"acted-{round}"); storer.join()`;
+  await runPython(disk, rounds);
+  expect(overtaken).toHaveLength(40);
+  expect(overtaken).toContain(true);
 });
 
 test('the seed alone decides a partial loss, also of files whose names are drawn anew', async () => {

@@ -10,6 +10,7 @@ import { allowed, isFirst, routeOf, type WritingVerb } from '../file/spec.ts';
 import type { Outcome } from '../history/events.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
 import type { Session } from './session.ts';
+import { cutPowerAfter } from './sync-points.ts';
 
 /** The client's faults for a server. The one that is left out is for scripts. */
 export type ServiceFault = Exclude<ClientFaultName, 'kill-at-exit'>;
@@ -226,6 +227,8 @@ const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
       /** In the middle of a job, only luck would say where the kill hits the worker. */
       await session.awaitWorker();
       await Promise.all([session.context.processes.kill(), session.context.workers.kill()]);
+      /** An action that is a command has left nothing to kill. */
+      if (session.context.target === undefined) await cutPowerAfter('its command has ended', session.context);
       await session.awaitWorker();
       if ((await isIntact()) && session.mayRepeat(order, verb)) await session.sendOnce(order, verb);
     }),

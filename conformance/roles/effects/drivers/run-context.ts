@@ -10,6 +10,7 @@ import { randomBytes } from 'node:crypto';
 import { wallTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { Values } from '../../../../io/values.ts';
+import { refuseDaemonOfSetup } from '../../../power/run.ts';
 import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
 import { Time } from '../clock/time.ts';
 import type { Database } from '../database/database.ts';
@@ -133,7 +134,10 @@ export class RunContext {
     try {
       for (const store of deployment.stores) await this.until(store.open(this));
       await startServices(this);
-      if (spec.setup !== undefined && this.incarnation === 0) await this.helper('setup', spec.setup);
+      if (spec.setup !== undefined && this.incarnation === 0) {
+        await this.helper('setup', spec.setup);
+        await refuseDaemonOfSetup(deployment.dir);
+      }
       deployment.machine?.settle();
       offerSyncs(this);
       return await driver.run();

@@ -23,6 +23,7 @@ import type { RunContext } from './run-context.ts';
 import { askedOrders, ordersOfScript, whyIncomparable } from './script-orders.ts';
 import { claimOf, lookUpOutcomeTexts, type ScriptClaim } from './script-outcome.ts';
 import { deliverLateCalls, letTimePass, recover } from './settling.ts';
+import { cutPowerAfter } from './sync-points.ts';
 import { Halted } from './watchdog.ts';
 
 const OUTCOME_OF: Readonly<Record<ScriptClaim, OperationOutcome>> = {
@@ -154,19 +155,23 @@ export class ScriptDriver implements Driver {
    * claim is lost.
    */
   private async takeClaim(program: Program): Promise<ScriptClaim> {
-    const { spec, lookups, faults, log } = this.context;
+    const { spec, lookups, faults, log, deployment } = this.context;
     const claim = claimOf(program, spec);
     if (program.isKilled) return claim;
     lookUpOutcomeTexts(program, spec, lookups);
     if (claim !== 'unknown' && faults.offer('exit', allowed(['kill-at-exit'], spec)) !== undefined) {
       const when = `just before it reports "${claim}"`;
       log.noteCrash(`is killed ${when}`, `was killed ${when}`);
-      await this.context.deployment.machine?.afterKill();
+      await deployment.machine?.afterKill();
       return 'unknown';
     }
     const exit = `${program.exit?.text}, which means "${claim}"`;
     const text = program.error === undefined ? exit : `${exit}; stderr: ${program.error}`;
     log.record({ type: 'note', kind: 'other', party: PROGRAM, text, retold: `the program ${exit}` });
+    /** Beside a worker, only luck would say where in a job the cut comes. */
+    const mayLosePower = claim !== 'unknown' && deployment.machine !== undefined && spec.worker === undefined;
+    if (mayLosePower && faults.offer('the outcome', allowed(['restart'], spec)) !== undefined)
+      await cutPowerAfter(`it has reported "${claim}"`, this.context);
     return claim;
   }
 

@@ -27,3 +27,10 @@ export function offerSyncs({ deployment, faults, spec, log }: RunParts): void {
     return { fault, seed: faults.latestId(place) ?? '' };
   };
 }
+
+/** Cuts the power when the program has ended by itself, so that no kill does it. `what` is a clause. Without the flag it does nothing. */
+export async function cutPowerAfter(what: string, { deployment: { machine }, log }: RunParts): Promise<void> {
+  if (machine === undefined) return;
+  log.noteCrash(`loses power after ${what}`, `lost power after ${what}`);
+  await machine.afterKill();
+}

@@ -22,8 +22,8 @@ export type Audit = () => Promise<string | undefined>;
 
 const LIMIT_MS = 30_000;
 
-async function outputOf(command: string, { launchOf }: Connection): Promise<string> {
-  const process = new Process({ ...launchOf(command), answers: true });
+async function outputOf(command: string, { launchOf }: Connection, { isQuery = true } = {}): Promise<string> {
+  const process = new Process({ ...launchOf(command), answers: true, isQuery });
   const exit = await within(process.exited, LIMIT_MS);
   await process.kill();
   if (process.output.stdout.length >= MAX_OUTPUT)
@@ -37,7 +37,7 @@ async function outputOf(command: string, { launchOf }: Connection): Promise<stri
 }
 
 export async function setUp({ file }: Source, connection: Connection): Promise<void> {
-  if (file?.spec.setup !== undefined) await outputOf(file.spec.setup, connection);
+  if (file?.spec.setup !== undefined) await outputOf(file.spec.setup, connection, { isQuery: false });
 }
 
 export function auditing({ file }: Source, connection: Connection): Audit | undefined {

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Connection, connect } from '../../../../../kit/hooks/open.ts';
+import { refuseDaemonOfSetup } from '../../../../power/run.ts';
 import type { TrialOptions } from '../../../../trial.ts';
 import type { Source } from '../file.ts';
 import { mockedBooks } from './books.ts';
@@ -43,6 +44,7 @@ export class Rig {
       };
       this.connection = connect(source, { providerUrl: provider.url, dataDir, printed });
       await setUp(source, this.connection);
+      await refuseDaemonOfSetup(dataDir);
       this.power?.settle(dataDir);
       this.audit = auditing(source, this.connection);
       this.list = listing(source, this.connection);
