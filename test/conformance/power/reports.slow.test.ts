@@ -85,7 +85,7 @@ describe('hooks with a "list" command', () => {
     return run('test', 'sink', 'hooks:hooks.effects.json', ...RESTARTS, '--power-loss');
   }
 
-  fullTest('do not pass by a sync that only this command makes', () => {
+  test('do not pass by a sync that only this command makes', () => {
     expect(tested('append')).toEqual(said(2, /a "list" or "always" command has synced books for the target/));
   });
 
