@@ -12,7 +12,10 @@ function whyNotFor({ cannotCrash, server, runsInHarness }: Target): string | nul
   return cannotCrash;
 }
 
-/** Call it after the file's `setup`. Nothing would start such a process again, so the target would be blamed for its absence. */
+/**
+ * Ends the case if the file's `setup` has left a process running. A cut would kill that process, nothing would start it again, and
+ * the target would be blamed for its absence.
+ */
 export async function refuseDaemonOfSetup(folder: string): Promise<void> {
   if (await Disk.at(folder)?.hasDaemon())
     throw new NotJudged(
