@@ -11,3 +11,10 @@ export interface CaseRow {
   /** It belongs to a run only with `--power-loss`. */
   readonly needsPowerLoss?: true;
 }
+
+/** Whether a run has this case. `named` has the ids that the user chose, if any. */
+export const isWanted = (
+  { id, needsPowerLoss }: Pick<CaseRow, 'id' | 'needsPowerLoss'>,
+  named: readonly string[] | null | undefined,
+  cutsPower: boolean | undefined,
+): boolean => named?.includes(id) ?? (needsPowerLoss !== true || cutsPower === true);

@@ -7,6 +7,7 @@ import { breathe, preciseTime } from '../../io/clock.ts';
 import type { CaseResult, ConformanceLevel, ConformanceResult, RandomResult } from '../../properties/results/result.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
 import type { Journal } from '../../sims/run/journal.ts';
+import { isWanted } from '../case-row.ts';
 import { ruleNamed } from '../contract/rules.ts';
 import { PowerCoverage, WITHOUT_POWER_LOSS } from '../power/coverage.ts';
 import { withPowerFaults } from '../power/faults.ts';
@@ -128,7 +129,7 @@ export function suiteFrom(
 }
 
 const wantedBy = ({ role, question: { only, cutsPower } }: Progress): readonly CaseRow[] =>
-  role.cases.filter(({ id, needsPowerLoss }) => only?.includes(id) ?? (needsPowerLoss !== true || cutsPower === true));
+  role.cases.filter((each) => isWanted(each, only, cutsPower));
 
 /** Cases for another profile are left out of the result, unless they were named. */
 function askedOf(progress: Progress): readonly CaseRow[] {

@@ -1,4 +1,5 @@
 /** A suite as tests of a test runner: each test runs one case, so the runner can select, time and report it. */
+import { isWanted } from '../../conformance/case-row.ts';
 import { type CreateTarget, inProcessTarget } from '../../conformance/process/targets/in-process.ts';
 import type { Target } from '../../conformance/process/targets/target.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
@@ -33,8 +34,8 @@ export function describeConformance(roleName: RoleName, target: TargetInput, opt
   const shared = { ...(patienceMs !== undefined && { callTimeout: patienceMs }), ...rest };
   const unknown = options.cases?.find((id) => !role.cases.some((each) => each.id === id));
   if (unknown !== undefined) throw new RangeError(`the role ${role.name} has no case ${unknown}`);
-  const wanted =
-    schedule !== undefined || searchOnly === true ? [] : role.cases.filter(({ id }) => cases?.includes(id) ?? true);
+  const hasCases = schedule === undefined && searchOnly !== true;
+  const wanted = hasCases ? role.cases.filter((each) => isWanted(each, cases, options.powerLoss)) : [];
   const isAsked = runs === undefined ? (depth ?? timeBudget ?? searchOnly) !== undefined : Number(runs) !== 0;
   const isDefault = runs === undefined && cases === undefined && schedule === undefined && role.generator !== undefined;
   const hasSchedules = isAsked || isDefault || (corpus ?? schedule) !== undefined;

@@ -65,6 +65,14 @@ describe('the tests of any role', () => {
   }
   const empty: DecisionLog = { read: async () => ({ value: 'EMPTY' }), write: async () => ({ outcome: 'won' }) };
 
+  it('have a case that cuts the power only if that is asked for', () => {
+    const hasCut = (options: Partial<DescribeOptions>) =>
+      registered('log', 'sqlite:decisions.db', options).has('power-cut-at-each-sync');
+    expect(hasCut({})).toBe(false);
+    expect(hasCut({ powerLoss: true })).toBe(true);
+    expect(hasCut({ cases: ['power-cut-at-each-sync'] })).toBe(true);
+  });
+
   it('skip a case that does not apply, fail one that was not judged, and set their own timeout', async () => {
     const tests = registered('log', empty, { cases: ['retired-is-not-empty', 'crash-keeps-decisions'] });
     const skip = vi.fn();
