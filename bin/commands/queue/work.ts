@@ -80,10 +80,11 @@ class Worker {
 
   async work(threads: number, stay: boolean): Promise<number> {
     const onSignal = (signal: NodeJS.Signals) => {
+      if (this.signal !== undefined) process.exit(EXIT.interrupted);
       this.signal = signal;
       this.wake();
     };
-    for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, onSignal);
+    for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, onSignal);
     try {
       await throughRestarts(
         async (reached) => {

@@ -72,6 +72,12 @@ describe.skipIf(server === undefined)(title, () => {
 
   const work = (database: string) => begin([...COMMAND, 'campaign', 'work', '--workers', '1'], database);
 
+  /** Resolves once the worker waits for a lock that the test holds on the table of blocks. */
+  async function waitsToKeepItsBlock(database: string, child: ChildProcess): Promise<void> {
+    const waiting = `select from pg_locks where relation = 'finality.blocks'::regclass and not granted`;
+    while (child.exitCode === null && (await postgres.query(waiting, database)).length === 0) await pause(20);
+  }
+
   /** Stops a worker while it has a block that is not done; says which. */
   async function stoppedInABlock(database: string, child: ChildProcess, blocksBefore: number): Promise<unknown> {
     const held = `select key from finality_queue.jobs join finality.workers on locked_by = pool
@@ -166,9 +172,7 @@ describe.skipIf(server === undefined)(title, () => {
 
     await postgres.query('begin; lock finality.blocks in share mode', 'failing');
     const { child, ended } = work(database);
-    const waitsToKeepItsBlock = `select from pg_locks where relation = 'finality.blocks'::regclass and not granted`;
-    while (child.exitCode === null && (await postgres.query(waitsToKeepItsBlock, 'failing')).length === 0)
-      await pause(20);
+    await waitsToKeepItsBlock('failing', child);
     child.kill('SIGTERM');
     /** Other commands give up five seconds after this signal. */
     await pause(6_000);
@@ -177,6 +181,18 @@ describe.skipIf(server === undefined)(title, () => {
     expect(await ended, 'told to end, a worker ends its block').toMatchObject({ code: 0, err: finished });
     expect(await postgres.query('select from finality.workers', 'failing')).toEqual([]);
     expect(await here(() => status(name, { database }))).toMatchObject({ code: 0 });
+  });
+
+  it('a second signal ends a worker at once, even if it is another one than the first', async () => {
+    const database = await postgres.create('signalled');
+    expect(await here(() => enqueue(strict, { ...PLAN, runs: 10, database }))).toMatchObject({ code: 0 });
+    await postgres.query('begin; lock finality.blocks in share mode', 'signalled');
+    const { child, ended } = work(database);
+    await waitsToKeepItsBlock('signalled', child);
+    child.kill('SIGTERM');
+    child.kill('SIGINT');
+    expect(await ended, 'while the lock is still held').toMatchObject({ code: 130 });
+    await postgres.query('commit', 'signalled');
   });
 
   it('a worker that once fails to mark a job as done goes on', async () => {
