@@ -71,7 +71,7 @@ function finalErrorIn(calls: readonly CallEvent[]): { call: CallEvent; wasRetrie
 const requestsOf = ({ order, name, verb }: Operation, { events }: History): readonly CallEvent[] =>
   requestsFor(order, events).filter((request) => request.effect === name && request.verb === verb);
 
-const saysOnlyAccepted = (operation: Operation, history: History): boolean =>
+export const saysOnlyAccepted = (operation: Operation, history: History): boolean =>
   operation.wasPending === true || requestsOf(operation, history).some(({ status }) => status === ACCEPTED);
 
 /** A script or a command can only say that it has queued the job. A server says so by `pending`, or by the status 202. */

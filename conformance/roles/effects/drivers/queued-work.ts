@@ -6,12 +6,13 @@
  * it has done what was promised (`finish`). docs/workers.md gives their lengths. Three terms are used here:
  * - The worker's *routine* is what it sends without a job, such as polls and heartbeats.
  * - A *turn* is the time in which a worker that polls has surely looked at its queue. It is 0 for one that the queue wakes.
- * - *Progress* is a fault, a change at a provider, a request, a retry that gets a clear response, or the end of a race. `finish`
- *   counts its time from the latest one.
+ * - *Progress* is a fault, a change at a provider, a request, the first retry after a fault that gets a clear response, or
+ *   the end of a race. `finish` counts its time from the latest one.
  */
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { faultNamed } from '../../../search/faults.ts';
 import { check, mayResolveLater, type Violation } from '../check/check.ts';
+import { saysOnlyAccepted } from '../check/queued-jobs.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import {
   type CallEvent,
@@ -24,6 +25,7 @@ import {
   PROGRAM,
   SECOND_WORKER,
 } from '../history/events.ts';
+import type { History } from '../history/history.ts';
 import { deliveriesIn, firstJobCallIn, hasFaultAtWorker, isJobCall, isTellingProviderCall } from '../history/jobs.ts';
 import type { Arrival } from '../sandbox/callers.ts';
 import type { ClientHistory } from './driver.ts';
@@ -296,9 +298,7 @@ export class QueuedWork {
   }
 
   private get progressCount(): number {
-    const unclear = this.providerCalls.map(isUnclear);
-    const clearedUp = unclear.filter((isOpen, index) => isOpen && unclear[index + 1] === false);
-    return this.context.events.filter(isProgress).length + clearedUp.length + this.holds.ended;
+    return this.context.events.filter(isProgress).length + clearedUpFaultsIn(this.providerCalls) + this.holds.ended;
   }
 
   private get hasUnnotedProgress(): boolean {
@@ -357,11 +357,12 @@ export class QueuedWork {
     const { spec, faults, log } = this.context;
     try {
       const recorded = await log.aside('query', faults.duringQuery(read));
-      const { violations, consequences } = check(spec, this.context.history(recorded));
+      const history = this.context.history(recorded);
+      const { violations, consequences } = check(spec, history);
       const all = [...violations, ...consequences];
       /** A program that fails even without faults has promised nothing to wait for. */
       const hasFailedOutright = all.some(({ rule }) => rule === 'EFFECT-WORKS');
-      return all.some((each) => mayBeUnfinished(each) && !this.waitsForTime(each)) && !hasFailedOutright;
+      return all.some((each) => mayBeUnfinished(each) && !this.waitsForTime(each, history)) && !hasFailedOutright;
     } catch (error) {
       /** A query may fail until the job has made what it reads, such as a table. */
       if (error instanceof CouldNotRun) return this.context.now() - this.progress.at < spec.limits.repairMs;
@@ -369,10 +370,14 @@ export class QueuedWork {
     }
   }
 
-  /** Under a clock, an invariant with `eventually` is due only once the time at the end of the run has passed. */
-  private waitsForTime({ rule, name }: Violation): boolean {
+  /**
+   * Under a clock, an invariant with `eventually` is due only once the time at the end of the run has passed. But if a response has
+   * said that a job was queued, that invariant may be the only sign that the job is not done yet.
+   */
+  private waitsForTime({ rule, name }: Violation, history: History): boolean {
     const { spec, time } = this.context;
     if (rule !== 'EFFECT-INVARIANT' || time === undefined || time.isRunningOut) return false;
+    if (history.operations.some((operation) => saysOnlyAccepted(operation, history))) return false;
     return spec.always.some((invariant) => invariant.name === name && invariant.eventually === true);
   }
 
@@ -384,6 +389,22 @@ export class QueuedWork {
     const text = `waits ${spec.limits.repairMs} ms (limits.repairMs) for a repair`;
     log.record({ type: 'note', kind: 'other', party: CLIENT, text, isEndOfWait: true });
   }
+}
+
+/**
+ * After how many faults a retry has got a clear response. Each fault counts once, since a job that meets a stored error may repeat
+ * its earlier calls for ever, and get a clear response to them each time.
+ */
+function clearedUpFaultsIn(calls: readonly CallEvent[]): number {
+  const clearedUp = new Set<CallEvent | undefined>();
+  let latestFault: CallEvent | undefined;
+  let wasUnclear = false;
+  for (const call of calls) {
+    if (wasUnclear && !isUnclear(call)) clearedUp.add(latestFault);
+    if (call.fault !== null) latestFault = call;
+    wasUnclear = isUnclear(call);
+  }
+  return clearedUp.size;
 }
 
 const isInOutage = ({ fault }: CallEvent): boolean => fault !== null && faultNamed(fault).lasts === true;

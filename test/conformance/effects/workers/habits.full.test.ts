@@ -144,6 +144,22 @@ test('a job has the time to end after a late retry under its old key', async () 
   expect(run.broken).toEqual([]);
 });
 
+test('a job that meets a stored error at its second call for ever does not keep the run going', async () => {
+  const post = (path: string) => `curl -sf -X POST -H "Idempotency-Key: ${path}" $BANK_URL/${path}`;
+  const job = `${post('charges')} && ${post('labels')} && rm $HOME/job`;
+  const limits = { calls: 120, repairMs: 1_000 };
+  const file: EffectsFile = {
+    ...BANK,
+    run: 'touch $HOME/job',
+    worker: `while sleep 0.1; do if [ -e $HOME/job ]; then ${job}; fi; done`,
+    services: { bank: { ...BANK.services.bank, has: ['error-stored'] } },
+    effects: { ...BANK.effects, label: { at: 'bank', do: 'POST /labels' } },
+    limits,
+  };
+  const run = await played(file, 'error-stored', 'label.do#1');
+  expect(run.points.length).toBeLessThan(limits.calls / 2);
+});
+
 describe('a worker that ends with 0', () => {
   test('after each job is started again', async () => {
     const run = await played(shop('one-job', 0.1), 'repeat', 'pay/request#1');

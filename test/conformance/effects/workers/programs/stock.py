@@ -1,0 +1,54 @@
+"""
+A model-written shop. Without an argument it is the server. With `work` it is the worker, which looks for queued orders twice a
+minute and picks the item of each. With STYLE=wrong, the pick and the order's new state are two transactions.
+"""
+import os
+import sys
+import time
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+import psycopg2
+
+connection = psycopg2.connect(os.environ["DATABASE_URL"])
+connection.autocommit = True
+db = connection.cursor()
+
+
+def queue(order):
+    db.execute("insert into orders values (%s, 'queued') on conflict do nothing", (order,))
+    return 202
+
+
+def ship(order):
+    db.execute("update orders set state = 'shipped' where id = %s and state <> 'queued'", (order,))
+    return 200 if db.rowcount > 0 else 400
+
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        _, action, order = self.path.split("/")
+        self.send_response({"order": queue, "ship": ship}[action](order))
+        self.end_headers()
+
+
+def pick(order):
+    mark = "update orders set state = 'picked' where id = %s and state = 'queued' returning id"
+    if os.environ["STYLE"] == "wrong":
+        db.execute("insert into picks values (%s)", (order,))
+        db.execute(mark, (order,))
+    else:
+        db.execute(f"with picked as ({mark}) insert into picks select id from picked", (order,))
+
+
+def work():
+    while True:
+        db.execute("select id from orders where state = 'queued'")
+        for (order,) in db.fetchall():
+            pick(order)
+        time.sleep(30)
+
+
+if "work" in sys.argv:
+    work()
+else:
+    HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
