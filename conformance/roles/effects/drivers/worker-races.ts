@@ -5,7 +5,7 @@
  * - A call of a job is held, and another consumer goes on. It may take the same job.
  * - A call of a job is held, and a copy of the request is sent. It may queue the job again.
  */
-import { preciseTime } from '../../../../io/clock.ts';
+import { breathe, preciseTime } from '../../../../io/clock.ts';
 import type { FaultName } from '../../../search/faults.ts';
 import { allowed, formOf } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn } from '../history/events.ts';
@@ -39,6 +39,8 @@ export class WorkerRaces {
   sendCopy: (() => Promise<unknown>) | undefined;
   private readonly context: Host;
   private readonly openRequests = new Set<Promise<unknown>>();
+  /** Each of these lets one call go on that `awaitResponses` holds. */
+  private readonly releasesOfHeldJobs = new Set<() => void>();
   private readonly offeredPlaces = new Set<string>();
   /** A run has at most one forced race. */
   private state: 'before race' | 'in race' | 'after race' = 'before race';
@@ -56,8 +58,8 @@ export class WorkerRaces {
   }
 
   /**
-   * Holds a call of a job until the open requests have their responses. If a request seems to wait for this very job, the call
-   * goes on.
+   * Holds a call of a job until the open requests have their responses. The call goes on earlier if a request seems to wait for
+   * this very job, or if the worker is to overtake the request.
    */
   async awaitResponses(arrival: Arrival): Promise<void> {
     const { context, openRequests } = this;
@@ -66,7 +68,12 @@ export class WorkerRaces {
     const hasTimePassed = context.time?.jumpMs !== undefined;
     if (openRequests.size === 0 || this.state === 'in race' || this.isHoldingPointless || hasTimePassed) return;
     const awaited = [...openRequests];
-    const haveEnded = await this.unlessStuck(Promise.all(awaited));
+    let isReleased = false;
+    const released = new Promise<void>((resolve) => this.releasesOfHeldJobs.add(resolve)).then(() => {
+      isReleased = true;
+    });
+    const haveEnded = await this.unlessStuck(Promise.race([Promise.all(awaited), released]));
+    if (isReleased) return;
     if (!haveEnded) this.hasHeldJobInVain = true;
     /** The job's further calls do not wait for these requests again. */
     for (const request of awaited) openRequests.delete(request);
@@ -149,7 +156,12 @@ export class WorkerRaces {
 
   private letWorkerOvertake({ label }: Arrival): Promise<void> {
     this.context.log.noteInjection('rival', `it lets the worker go on while it holds ${label}`);
-    return this.racing(() => this.context.queue.letWorkerGoOn());
+    return this.racing(async () => {
+      /** A quick worker has begun its job before this write came, and is held for the response. */
+      for (const release of this.releasesOfHeldJobs) release();
+      await breathe();
+      await this.context.queue.letWorkerGoOn();
+    });
   }
 
   private raceWithConsumer({ label, isGone }: Arrival, isAfterDelay: boolean): Promise<void> {

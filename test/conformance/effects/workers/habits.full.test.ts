@@ -80,6 +80,12 @@ describe('a heartbeat is no job', () => {
   test('so a worker that has one may poll more slowly than limits.repairMs', () => played(shop('heartbeat', 14)));
 });
 
+test.each(CLOCKS)('a worker that begins its job before the commit is even sent overtakes it, %s', async (_, clock) => {
+  const file = shop('queues-early slow-commit', 0.05, { ...clock, limits: { rivalMs: 5_000 } });
+  const run = await played(file, 'rival', 'pay/sql(COMMIT) and the worker#1');
+  expect(run.broken).toEqual(['SAGA-SUCCESS.charge']);
+});
+
 test('a slow worker gets a poll for each step of its job', () => played(shop('two-steps', 12)));
 
 test('a job that the harness holds for a race is not missing, however slowly the second worker starts', async () => {

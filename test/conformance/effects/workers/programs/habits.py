@@ -6,6 +6,7 @@ every POLL seconds. HABITS names what it does beside that:
   pings         a thread of the worker reads /health of the bank three times a second
   two-steps     the first job only queues a second one, which charges
   slow-response the server sends a mail for two seconds, after it has queued the job
+  slow-commit   the server takes half a second between queuing the job and its commit
   one-job       the worker ends after each job, and leaves its next start to a supervisor
   next-poll     after an error the worker leaves the job for its next poll
   new-key       a mistake: each try has a new key
@@ -43,6 +44,8 @@ class Handler(BaseHTTPRequestHandler):
         db.execute("insert into orders values (%s) on conflict do nothing", (order,))
         queue = connect() if "queues-early" in HABITS else db
         queue.execute("insert into jobs (id) values (%s) on conflict do nothing", (order,))
+        if "slow-commit" in HABITS:
+            time.sleep(0.5)
         db.connection.commit()
         if "slow-response" in HABITS:
             time.sleep(2)
