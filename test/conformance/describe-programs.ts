@@ -18,8 +18,8 @@ export function describePrograms(batch: string, { forRight, step = 1 }: Tried): 
   const faults = programs.filter(({ name, right }) => !right && !isLeftOut(batch, name));
 
   describe(batch, () => {
-    /** Sagas and agents mostly wait. The races of the others need the cores. */
-    const tests = /^(saga|agent)/.test(batch) ? test.concurrent : test;
+    /** Sagas mostly wait. The races of the others need the cores, and so does a cancel that must meet an agent inside a call. */
+    const tests = batch.startsWith('saga') ? test.concurrent : test;
     tests.each(sample(faults, step))('the fault $name is caught', async (program) => {
       const caught = CAUGHT_BY.of(program) ?? expect.unreachable(program.what);
       const { exitCode, result } = await played(program, caught);
