@@ -26,7 +26,14 @@ import {
   SECOND_WORKER,
 } from '../history/events.ts';
 import type { History } from '../history/history.ts';
-import { deliveriesIn, firstJobCallIn, hasFaultAtWorker, isJobCall, isTellingProviderCall } from '../history/jobs.ts';
+import {
+  clearedUpFaultsIn,
+  deliveriesIn,
+  firstJobCallIn,
+  hasFaultAtWorker,
+  isJobCall,
+  isTellingProviderCall,
+} from '../history/jobs.ts';
 import type { Arrival } from '../sandbox/callers.ts';
 import type { ClientHistory } from './driver.ts';
 import { PollInterval } from './poll-interval.ts';
@@ -389,22 +396,6 @@ export class QueuedWork {
     const text = `waits ${spec.limits.repairMs} ms (limits.repairMs) for a repair`;
     log.record({ type: 'note', kind: 'other', party: CLIENT, text, isEndOfWait: true });
   }
-}
-
-/**
- * After how many faults a retry has got a clear response. Each fault counts once, since a job that meets a stored error may repeat
- * its earlier calls for ever, and get a clear response to them each time.
- */
-function clearedUpFaultsIn(calls: readonly CallEvent[]): number {
-  const clearedUp = new Set<CallEvent | undefined>();
-  let latestFault: CallEvent | undefined;
-  let wasUnclear = false;
-  for (const call of calls) {
-    if (wasUnclear && !isUnclear(call)) clearedUp.add(latestFault);
-    if (call.fault !== null) latestFault = call;
-    wasUnclear = isUnclear(call);
-  }
-  return clearedUp.size;
 }
 
 const isInOutage = ({ fault }: CallEvent): boolean => fault !== null && faultNamed(fault).lasts === true;
