@@ -39,14 +39,13 @@ import type { ClientHistory } from './driver.ts';
 import { PollInterval } from './poll-interval.ts';
 import { awaitQuiet } from './quiet.ts';
 import type { RunParts } from './run-parts.ts';
+import { awaitAsleep, LOOK_MS } from './sleeping-worker.ts';
 import type { Workers } from './workers.ts';
 
 interface Host extends RunParts {
   readonly workers: Workers;
 }
 
-/** Between two looks at the worker's processes. */
-const LOOK_MS = 25;
 /** Times `limits.settleMs`: how long a worker has for the retry of a call whose outcome it does not know. */
 const RETRY_SETTLES = 4;
 /** During an outage, each pause of a worker may be so many times as long as the one before. */
@@ -102,7 +101,7 @@ export class QueuedWork {
     watchdog.watch('the start of the worker', false, 2);
     /** Without a database or Redis, the harness sees no statements, so there is hardly a routine to learn. */
     const quietMs = deployment.stores.length > 0 ? spec.limits.settleMs : 2 * LOOK_MS;
-    await polls.learningRoutine(() => this.awaitAsleep(quietMs, () => deployment.routine.size));
+    await polls.learningRoutine(() => awaitAsleep(context, quietMs, () => deployment.routine.size));
     this.interval.readyAt = context.now() - quietMs;
   }
 
@@ -143,7 +142,7 @@ export class QueuedWork {
     context.disturbed(this.turnMs + spec.limits.runMs);
 
     /** First the worker gets one turn to notice the job. */
-    if (time === undefined) await this.awaitAsleep(Math.max(this.turnMs, 1), kindsOfCalls, hasBegunJob);
+    if (time === undefined) await awaitAsleep(context, Math.max(this.turnMs, 1), kindsOfCalls, hasBegunJob);
     else await time.keeper.wait(this.turnMs, heldCalls);
 
     /** Then it may work until a whole wait brings no new kind of call. */
@@ -151,7 +150,7 @@ export class QueuedWork {
     while (kindsBeforeWait < kindsOfCalls() && !context.signal.aborted) {
       kindsBeforeWait = kindsOfCalls();
       await (time?.keeper.wait(spec.limits.settleMs, heldCalls) ??
-        this.awaitAsleep(spec.limits.settleMs, kindsOfCalls));
+        awaitAsleep(context, spec.limits.settleMs, kindsOfCalls));
     }
   }
 
@@ -270,7 +269,7 @@ export class QueuedWork {
     const giveUpAt = context.now() + repairMs;
     const kindsOfCalls = () => new Set(callsIn(context.events.slice(firstEvent)).map(({ label }) => label)).size;
     context.disturbed(repairMs);
-    await this.awaitAsleep(settleMs, kindsOfCalls, () => this.hasUnnotedProgress || context.now() >= giveUpAt);
+    await awaitAsleep(context, settleMs, kindsOfCalls, () => this.hasUnnotedProgress || context.now() >= giveUpAt);
     return true;
   }
 
@@ -328,35 +327,10 @@ export class QueuedWork {
     await awaitQuiet(context, context.time === undefined ? 0 : waitedMs / 2);
     if (context.time === undefined) {
       /** A worker that makes no call may still be computing, and may make calls afterwards. */
-      const hasComputed = await this.awaitAsleep(LOOK_MS, () => 0);
+      const hasComputed = await awaitAsleep(context, LOOK_MS, () => 0);
       if (hasComputed) await awaitQuiet(context);
     }
     await afterWait();
-  }
-
-  /**
-   * Waits until, for `quietMs` on end, the worker has not used the processor and `activity` has returned the same number. The wait
-   * also ends if `isOver`, or after `limits.runMs` more. Returns whether the worker has computed meanwhile.
-   */
-  private async awaitAsleep(quietMs: number, activity: () => number, isOver = () => false): Promise<boolean> {
-    const { workers, pause, watchdog, spec } = this.context;
-    const mostMs = spec.limits.runMs + quietMs;
-    let lastActivity = activity();
-    let asleepMs = 0;
-    let busyLooksInRow = 0;
-    let hasComputed = false;
-    for (let waitedMs = 0; asleepMs < quietMs && waitedMs < mostMs && !isOver(); waitedMs += LOOK_MS) {
-      await pause(LOOK_MS);
-      watchdog.throwIfHalted();
-      busyLooksInRow = workers.isBusy ? busyLooksInRow + 1 : 0;
-      /** A worker that polls often is caught at it now and then, so only two such looks in a row count. */
-      const isComputing = busyLooksInRow > 1;
-      if (isComputing || activity() !== lastActivity) asleepMs = 0;
-      else if (busyLooksInRow === 0) asleepMs += LOOK_MS;
-      hasComputed ||= isComputing;
-      lastActivity = activity();
-    }
-    return hasComputed;
   }
 
   /** Whether the checker would find a violation, if the run ended here, that the worker can still repair. */
