@@ -45,6 +45,8 @@ export class SharedClock {
   private unread = '';
   private turn = 0;
   private jumps = 0;
+  /** A wait that nobody awaits may outlive the clock, and by then other files have got its descriptors. */
+  private isClosed = false;
 
   /** A database server may run as another user. `parent` cannot be listed, so the random name keeps all others out. */
   constructor(parent: string) {
@@ -79,6 +81,7 @@ export class SharedClock {
 
   /** Undefined if the thread is in no timed wait. */
   sleepOf(thread: number): Sleep | undefined {
+    if (this.isClosed) return undefined;
     readSync(this.file, this.buffer, 0, 8, 8 * (DEADLINES + thread));
     const [deadline, flags] = [Number(this.buffer.readBigInt64LE()) / 1e6, this.buffer.readUInt8()];
     if (deadline === 0) return undefined;
@@ -87,6 +90,7 @@ export class SharedClock {
 
   /** The lines that `library/starts.c` has written since the last call. */
   newStarts(): readonly string[] {
+    if (this.isClosed) return [];
     for (let size = 1; size > 0; this.unread += this.buffer.toString('utf8', 0, size))
       size = readSync(this.starts, this.buffer);
     const lines = this.unread.split('\n');
@@ -95,6 +99,8 @@ export class SharedClock {
   }
 
   close(): void {
+    if (this.isClosed) return;
+    this.isClosed = true;
     this.waker.close();
     for (const file of [this.file, this.starts]) closeSync(file);
   }
@@ -115,6 +121,7 @@ export class SharedClock {
   }
 
   private write(place: number, ...words: readonly bigint[]): void {
+    if (this.isClosed) return;
     writeSync(this.file, BigInt64Array.from(words), 0, 8 * words.length, 8 * place);
   }
 }

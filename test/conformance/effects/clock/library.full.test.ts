@@ -1,7 +1,7 @@
 /** The C library against real runtimes and servers: what waits for 15 minutes sleeps at minute 10, and has woken at minute 16. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { provideLibrary } from '../../../../conformance/roles/effects/clock/compiled.ts';
@@ -123,6 +123,19 @@ it('follows a process although the path of the clock is not ASCII', async () => 
   await own.rest(() => false);
   expect(own.nextDeadline).toBeLessThan(Infinity);
   expect(own.whyNot).toBeUndefined();
+});
+
+it('once closed, leaves alone the files that have got its descriptors', () => {
+  const own = new SharedClock(folder);
+  own.close();
+  const paths = ['first', 'second'].map((name) => join(folder, name));
+  for (const path of paths) writeFileSync(path, 'a line\n');
+  const descriptors = paths.map((path) => openSync(path, 'r+'));
+  own.advance(DAY);
+  expect([own.sleepOf(process.pid), own.newStarts()]).toEqual([undefined, []]);
+  own.close();
+  expect(descriptors.map((descriptor) => readFileSync(descriptor, 'utf8'))).toEqual(['a line\n', 'a line\n']);
+  for (const descriptor of descriptors) closeSync(descriptor);
 });
 
 it('lets a signal interrupt a wait', async () => {
