@@ -14,6 +14,8 @@ const MAX_LINES = 15;
 const REPLAYS = Number(process.env.REPLAYS ?? 2);
 /** A replay mostly waits, and should hold on a busy machine. */
 const REPLAYS_AT_ONCE = 5;
+/** Only for what hangs: ten minutes for the search, as in other tests, and one for each replay. */
+const LIMIT = { timeout: (10 + REPLAYS) * 60_000 };
 
 const ROWS = [
   { queue: 'celery', fault: 'kill-before', rule: 'SAGA-SUCCESS.charge', reason: 'job/removed-early' },
@@ -23,7 +25,7 @@ const ROWS = [
   { queue: 'graphile', fault: 'rival', rule: 'SAGA-SUCCESS.charge', reason: 'job/before-commit' },
 ];
 
-describe.each(ROWS)('$queue', ({ queue, fault, rule, reason }) => {
+describe.each(ROWS)('$queue', LIMIT, ({ queue, fault, rule, reason }) => {
   test(`needs at most ${MAX_LINES} lines, with a clock`, () => {
     expect(readFileSync(pathOfQueue(queue), 'utf8').trim().split('\n').length + 1).toBeLessThanOrEqual(MAX_LINES);
   });
