@@ -159,6 +159,7 @@ export class WorkerRaces {
     return this.racing(async () => {
       /** A quick worker has begun its job before this write came, and is held for the response. */
       for (const release of this.releasesOfHeldJobs) release();
+      /** Its call must have gone on by the time that the clock counts the calls which stay held during the race. */
       await breathe();
       await this.context.queue.letWorkerGoOn();
     });
