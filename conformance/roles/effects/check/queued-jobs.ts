@@ -71,8 +71,14 @@ function finalErrorIn(calls: readonly CallEvent[]): { call: CallEvent; wasRetrie
 const requestsOf = ({ order, name, verb }: Operation, { events }: History): readonly CallEvent[] =>
   requestsFor(order, events).filter((request) => request.effect === name && request.verb === verb);
 
-export const saysOnlyAccepted = (operation: Operation, history: History): boolean =>
+const saysOnlyAccepted = (operation: Operation, history: History): boolean =>
   operation.wasPending === true || requestsOf(operation, history).some(({ status }) => status === ACCEPTED);
+
+/** The last request of the operation that began last, if the server has said that it only queues a job. */
+export function latestRequestIfQueued(history: History): CallEvent | undefined {
+  const latest = history.operations.toSorted((a, b) => (a.began ?? 0) - (b.began ?? 0)).at(-1);
+  return latest !== undefined && saysOnlyAccepted(latest, history) ? requestsOf(latest, history).at(-1) : undefined;
+}
 
 /** A script or a command can only say that it has queued the job. A server says so by `pending`, or by the status 202. */
 function promisesOnlyJob(operation: Operation, { actions }: Spec, history: History): boolean {

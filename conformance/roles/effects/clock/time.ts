@@ -17,6 +17,7 @@ interface Host extends Timed, Watched {
   readonly values: Values;
   readonly faults: { readonly injectedCount: number };
   readonly deployment: { readonly dir: string; readonly commands: Program[] };
+  readonly races: { releaseHeldJobs(): Promise<void> | undefined };
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   start(command: string, own: Readonly<Record<string, string>>, values: Values): Program;
   inBackground(work: () => Promise<void>): Promise<void>;
@@ -118,6 +119,9 @@ export class Time {
     this.jumpMs ??= ms;
     const delay: NoteEvent = { type: 'note', kind: 'other', party: CLOCK, text: why, delayMs: 0 };
     run.record(delay);
+    /** From now on no job is held for a response, and that must not depend on whether it has begun already. */
+    const released = run.races.releaseHeldJobs();
+    if (released !== undefined) await released;
     const { passed, turn } = await this.pass(ms, hooks);
     delay.delayMs = passed;
     if (!isFirst) return;

@@ -57,6 +57,7 @@ export class Timekeeper {
   private holds = 0;
   private awaited = 0;
   private isHurrying = false;
+  private countIgnored = () => 0;
 
   constructor(run: Timed, followers: Followers, grain: Grain) {
     this.run = run;
@@ -66,7 +67,18 @@ export class Timekeeper {
 
   /** What the program is waiting for the harness to finish. */
   get held(): number {
-    return this.holds + this.run.provider.openCalls;
+    return this.holds + this.run.provider.openCalls - this.countIgnored();
+  }
+
+  /** During this work, so much of `held` does not keep time from passing. The count may change meanwhile. */
+  async ignoring<T>(count: () => number, work: () => Promise<T>): Promise<T> {
+    const outer = this.countIgnored;
+    this.countIgnored = count;
+    try {
+      return await work();
+    } finally {
+      this.countIgnored = outer;
+    }
   }
 
   /** No stretch that has begun before goes on during this work. */

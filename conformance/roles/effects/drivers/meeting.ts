@@ -204,9 +204,10 @@ export class Meeting {
     this.noteEndOfTestedAction();
     const sent = this.sendRival();
     if (sent === undefined) return;
-    this.rivalEnded = sent.catch(() => {});
+    const ended = sent.catch(() => {});
+    this.rivalEnded = ended;
     const firstEvent = context.events.length;
-    const isOver = await awaitRival(context, this.rivalEnded, this.second?.effect.name);
+    const isOver = await context.races.keepingJobsHeld(() => awaitRival(context, ended, this.second?.effect.name));
     /** The rival may have queued a job of its own. */
     if (isOver && worker !== undefined) await context.races.letOtherConsumersGoOn();
     clients.acting = isOver ? [clients.first] : clients.customers;

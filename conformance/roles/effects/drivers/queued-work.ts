@@ -12,7 +12,7 @@
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { faultNamed } from '../../../search/faults.ts';
 import { check, mayResolveLater, type Violation } from '../check/check.ts';
-import { saysOnlyAccepted } from '../check/queued-jobs.ts';
+import { latestRequestIfQueued } from '../check/queued-jobs.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import {
   type CallEvent,
@@ -351,15 +351,29 @@ export class QueuedWork {
     }
   }
 
-  /**
-   * Under a clock, an invariant with `eventually` is due only once the time at the end of the run has passed. But if a response has
-   * said that a job was queued, that invariant may be the only sign that the job is not done yet.
-   */
+  /** Under a clock, an invariant with `eventually` is due only once the time at the end of the run has passed. */
   private waitsForTime({ rule, name }: Violation, history: History): boolean {
     const { spec, time } = this.context;
     if (rule !== 'EFFECT-INVARIANT' || time === undefined || time.isRunningOut) return false;
-    if (history.operations.some((operation) => saysOnlyAccepted(operation, history))) return false;
-    return spec.always.some((invariant) => invariant.name === name && invariant.eventually === true);
+    const isEventual = spec.always.some((invariant) => invariant.name === name && invariant.eventually === true);
+    return isEventual && !this.mayStillOweJob(history);
+  }
+
+  /**
+   * After a response that only queues a job, such an invariant may be the only sign that the job is not done yet. But it may as
+   * well look for holds, which expire if the wait is long. So the worker gets the time to see the job and to do it, and no more.
+   */
+  private mayStillOweJob(history: History): boolean {
+    const { events, deployment, spec } = this.context;
+    const request = latestRequestIfQueued(history);
+    if (request === undefined) return false;
+    const firstEvent = events.indexOf(request);
+    const waitedMs = this.context.now() - this.progress.at;
+    const hasBegunJob = firstJobCallIn(events, firstEvent) !== undefined;
+    if (hasBegunJob) return waitedMs < spec.limits.repairMs || this.mayPollForNextStep;
+    const hasWorkerCalled = callsIn(events.slice(firstEvent)).some(({ worker }) => worker !== undefined);
+    const isPollToCome = deployment.routine.size > 0 && !hasWorkerCalled;
+    return isPollToCome || waitedMs < this.msForUnknownPoll;
   }
 
   /** Tells the reader of a failure that the harness has waited in vain. Under a clock, the steps of the clock show that. */

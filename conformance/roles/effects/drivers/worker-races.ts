@@ -10,7 +10,7 @@ import type { FaultName } from '../../../search/faults.ts';
 import { allowed, formOf } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn } from '../history/events.ts';
 import { firstJobCallIn, isJobCall } from '../history/jobs.ts';
-import { withCompanion } from '../history/points.ts';
+import { statementAt, withCompanion } from '../history/points.ts';
 import { type Arrival, CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { COPY } from './concurrent-requests.ts';
 import type { QueuedWork } from './queued-work.ts';
@@ -39,8 +39,8 @@ export class WorkerRaces {
   sendCopy: (() => Promise<unknown>) | undefined;
   private readonly context: Host;
   private readonly openRequests = new Set<Promise<unknown>>();
-  /** Each of these lets one call go on that `awaitResponses` holds. */
-  private readonly releasesOfHeldJobs = new Set<() => void>();
+  /** The calls that `awaitResponses` holds, each with the function that lets it go on. */
+  private readonly heldJobs = new Map<Arrival, () => void>();
   private readonly offeredPlaces = new Set<string>();
   /** A run has at most one forced race. */
   private state: 'before race' | 'in race' | 'after race' = 'before race';
@@ -59,7 +59,7 @@ export class WorkerRaces {
 
   /**
    * Holds a call of a job until the open requests have their responses. The call goes on earlier if a request seems to wait for
-   * this very job, or if the worker is to overtake the request.
+   * this very job, or at `releaseHeldJobs`.
    */
   async awaitResponses(arrival: Arrival): Promise<void> {
     const { context, openRequests } = this;
@@ -69,14 +69,36 @@ export class WorkerRaces {
     if (openRequests.size === 0 || this.state === 'in race' || this.isHoldingPointless || hasTimePassed) return;
     const awaited = [...openRequests];
     let isReleased = false;
-    const released = new Promise<void>((resolve) => this.releasesOfHeldJobs.add(resolve)).then(() => {
+    const released = new Promise<void>((resolve) => this.heldJobs.set(arrival, resolve)).then(() => {
       isReleased = true;
     });
-    const haveEnded = await this.unlessStuck(Promise.race([Promise.all(awaited), released]));
+    const wait = this.unlessStuck(Promise.race([Promise.all(awaited), released]));
+    const haveEnded = await wait.finally(() => this.heldJobs.delete(arrival));
     if (isReleased) return;
     if (!haveEnded) this.hasHeldJobInVain = true;
     /** The job's further calls do not wait for these requests again. */
     for (const request of awaited) openRequests.delete(request);
+  }
+
+  /**
+   * Lets the jobs go on that are held for a response. If there are any, the promise must be awaited before the clock counts the
+   * calls that stay held.
+   */
+  releaseHeldJobs(): Promise<void> | undefined {
+    if (this.heldJobs.size === 0) return undefined;
+    for (const release of this.heldJobs.values()) release();
+    return breathe();
+  }
+
+  /**
+   * A clock stands still for a call that comes during a wait. If that call is a job which is held for a response, the request
+   * could not get on, and the job would be let go. So during this work, time passes although jobs are held.
+   */
+  keepingJobsHeld<T>(work: () => Promise<T>): Promise<T> {
+    /** The clock counts a call to a provider twice: as held, and as open. */
+    const weightOf = ({ place }: Arrival) => (statementAt(place) === undefined ? 2 : 1);
+    const count = () => [...this.heldJobs.keys()].reduce((sum, arrival) => sum + weightOf(arrival), 0);
+    return this.context.time?.keeper.ignoring(count, work) ?? work();
   }
 
   /**
@@ -158,9 +180,7 @@ export class WorkerRaces {
     this.context.log.noteInjection('rival', `it lets the worker go on while it holds ${label}`);
     return this.racing(async () => {
       /** A quick worker has begun its job before this write came, and is held for the response. */
-      for (const release of this.releasesOfHeldJobs) release();
-      /** Its call must have gone on by the time that the clock counts the calls which stay held during the race. */
-      await breathe();
+      await this.releaseHeldJobs();
       await this.context.queue.letWorkerGoOn();
     });
   }

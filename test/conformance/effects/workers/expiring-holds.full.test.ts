@@ -1,5 +1,5 @@
 /** A worker whose only job is to let holds expire. Waiting for that job would let the holds lapse before they are looked at. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
 import { failedIn, HEAD, tester } from '../tested.ts';
 import { PROGRAMS } from './files.ts';
@@ -40,4 +40,28 @@ test('an invariant with "eventually" does not keep the next action waiting until
   });
   const { exitCode, text } = await tested(file, { only: 'followed', depth: 1 });
   expect(exitCode, text).toBe(0);
+});
+
+describe('a response with the status 202 does not make the harness wait until the hold has expired', () => {
+  const always = { 'one-holder': ONE_HOLDER, 'nothing-held': NOTHING_HELD };
+
+  test('before the next action', async () => {
+    const actions = { hold: HOLD, confirm: { call: 'POST /confirm/{order}', after: 'hold' } };
+    const file = seat('right', { actions, always, env: { STYLE: 'right', STATUS: '202' } });
+    const { exitCode, text } = await tested(file, { only: 'followed', depth: 1 });
+    expect(exitCode, text).toBe(0);
+  });
+
+  test('before the invariants are read', async () => {
+    const actions = { hold: { ...HOLD, pending: { status: 202 } } };
+    const file = seat('wrong', { actions, always, env: { STYLE: 'wrong', STATUS: '202' } });
+    const { result, text } = await tested(file, { only: 'repeat', depth: 1 });
+    expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.one-holder']);
+  });
+
+  test('if it belongs to an earlier action', async () => {
+    const actions = { 'sign-up': { call: 'POST /sign-up/{order}' }, hold: { ...HOLD, after: 'sign-up' } };
+    const { result, text } = await tested(seat('wrong', { actions, always }), { only: 'repeat', depth: 1 });
+    expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.one-holder']);
+  });
 });

@@ -1,12 +1,9 @@
 /** Ordinary habits of programs with a worker, each under the one schedule at which it matters. The programs are model-written. */
 import { describe, expect, test } from 'vitest';
-import { readSpec } from '../../../../conformance/roles/effects/reader/read.ts';
-import { EffectsPlayer } from '../../../../conformance/roles/effects/search/player.ts';
-import type { Run } from '../../../../conformance/roles/effects/search/run.ts';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
-import type { FaultName } from '../../../../conformance/search/faults.ts';
-import { CAN_CONTAIN, flat, tester } from '../tested.ts';
-import { BANK, CLOCKS, PAY, PROGRAMS } from './files.ts';
+import { flat, tester } from '../tested.ts';
+import { BANK, CLOCKS, PAY } from './files.ts';
+import { played } from './played.ts';
 
 const { tested } = tester();
 
@@ -20,24 +17,6 @@ const shop = (HABITS: string, seconds: number, more: Partial<EffectsFile> = {}):
   actions: { pay: PAY },
   ...more,
 });
-
-/** Plays the run without faults, which must pass, and then the fault if there is one. Returns the last of the two runs. */
-async function played(file: EffectsFile, fault?: FaultName, at = 'pay/charge.do#1'): Promise<Run> {
-  const read = readSpec(file);
-  if (!read.ok) throw new Error(JSON.stringify(read));
-  const player = new EffectsPlayer({ spec: read.value, here: PROGRAMS, isContained: CAN_CONTAIN });
-  try {
-    const root = await player.play([], undefined);
-    expect(root).toMatchObject({ broken: [], unjudged: null });
-    const run = fault === undefined ? root : await player.play([{ at, fault }], root);
-    if (run === undefined) throw new Error('the run was ended');
-    expect(run.unjudged).toBeNull();
-    expect(run.struck).toHaveLength(fault === undefined ? 0 : 1);
-    return run;
-  } finally {
-    await player.close();
-  }
-}
 
 describe('a declined job is no failure', () => {
   test('if the server is slow to send its 202', async () => {

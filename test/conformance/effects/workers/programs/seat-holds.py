@@ -1,6 +1,7 @@
 """
 A model-written shop with one seat, which is held for five minutes. Without an argument it is the server. With `work` it is the
 worker, which has no queue: twice a minute it looks for holds that have lapsed. With STYLE=wrong, a repeated request holds the seat again.
+STATUS is the status of a hold that succeeds. A sign-up responds with 202, and leaves nothing to do.
 """
 import os
 import sys
@@ -19,7 +20,7 @@ def hold(order):
     holders = [] if os.environ["STYLE"] == "wrong" else [row[0] for row in db.fetchall()]
     if not holders:
         db.execute("insert into holds values (%s, 'held', %s)", (order, time.time() + 300))
-    return 200 if holders in ([], [order]) else 400
+    return int(os.environ.get("STATUS", 200)) if holders in ([], [order]) else 400
 
 
 def confirm(order):
@@ -30,7 +31,7 @@ def confirm(order):
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         _, action, order = self.path.split("/")
-        self.send_response({"hold": hold, "confirm": confirm}[action](order))
+        self.send_response({"hold": hold, "confirm": confirm, "sign-up": lambda _: 202}[action](order))
         self.end_headers()
 
 
