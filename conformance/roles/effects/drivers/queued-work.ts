@@ -225,12 +225,15 @@ export class QueuedWork {
     return context.now() - this.latestNewPlaceAt < turnMs;
   }
 
+  private get isMeasuringWorker(): boolean {
+    return this.context.isFaultless && !this.context.isHurried && !this.hasBegunJob;
+  }
+
   /** How long to wait after the latest progress, while an effect is missing. */
   private get msForMissingWork(): number {
-    const { spec, isFaultless, time, isHurried } = this.context;
+    const { spec, time } = this.context;
     const { repairMs } = spec.limits;
-    const isMeasuringWorker = isFaultless && !isHurried && !this.hasBegunJob;
-    if (!isMeasuringWorker) return repairMs + this.turnMs + this.nextBackoffMs;
+    if (!this.isMeasuringWorker) return repairMs + this.turnMs + this.nextBackoffMs;
     /** The run without faults must find out how rarely the worker polls. So it waits longer, unless the file says how long. */
     if (time !== undefined) return jobsOf(spec).length > 0 ? repairMs : Math.max(repairMs, time.length);
     return this.msForUnknownPoll;
@@ -333,7 +336,7 @@ export class QueuedWork {
     await afterWait();
   }
 
-  /** Whether the checker would find a violation, if the run ended here, that the worker can still repair. */
+  /** Whether the first job is still to come, or the checker would now find a violation that the worker can still repair. */
   private async isBehind(read: ReadHistory): Promise<boolean> {
     const { spec, faults, log } = this.context;
     try {
@@ -343,7 +346,10 @@ export class QueuedWork {
       const all = [...violations, ...consequences];
       /** A program that fails even without faults has promised nothing to wait for. */
       const hasFailedOutright = all.some(({ rule }) => rule === 'EFFECT-WORKS');
-      return all.some((each) => mayBeUnfinished(each) && !this.waitsForTime(each, history)) && !hasFailedOutright;
+      if (hasFailedOutright) return false;
+      /** The file may say nothing of what a job does. It is waited for all the same, or the later runs would not know the polls. */
+      if (this.isMeasuringWorker && this.mayStillOweJob(history)) return true;
+      return all.some((each) => mayBeUnfinished(each) && !this.waitsForTime(each, history));
     } catch (error) {
       /** A query may fail until the job has made what it reads, such as a table. */
       if (error instanceof CouldNotRun) return this.context.now() - this.progress.at < spec.limits.repairMs;
@@ -351,7 +357,7 @@ export class QueuedWork {
     }
   }
 
-  /** Under a clock, an invariant with `eventually` is due only once the time at the end of the run has passed. */
+  /** Under a clock, an invariant with `eventually` is due only at the end of the run, unless it may be the only sign of a job. */
   private waitsForTime({ rule, name }: Violation, history: History): boolean {
     const { spec, time } = this.context;
     if (rule !== 'EFFECT-INVARIANT' || time === undefined || time.isRunningOut) return false;
@@ -360,8 +366,8 @@ export class QueuedWork {
   }
 
   /**
-   * After a response that only queues a job, such an invariant may be the only sign that the job is not done yet. But it may as
-   * well look for holds, which expire if the wait is long. So the worker gets the time to see the job and to do it, and no more.
+   * Whether the latest response has only queued a job, and the worker has not had the time to see it and to do it. The wait must
+   * be no longer than that, since holds may expire in it.
    */
   private mayStillOweJob(history: History): boolean {
     const { events, deployment, spec } = this.context;

@@ -1,5 +1,5 @@
-/** A queued job of which the file only says that it is done `eventually`. It claims no effect and no book. */
-import { expect, test } from 'vitest';
+/** A queued job of which the file says at most that it is done `eventually`. It claims no effect and no book. */
+import { describe, expect, test } from 'vitest';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
 import { failedIn, HEAD, tester } from '../tested.ts';
 import { PROGRAMS } from './files.ts';
@@ -7,6 +7,8 @@ import { PROGRAMS } from './files.ts';
 const { tested } = tester();
 
 const ORDER = { call: 'POST /order/{order}', pending: { status: 202 } };
+const SHIP = { call: 'POST /ship/{order}', after: 'order' };
+const PICKED_ONCE = { sql: 'select id from picks group by id having count(*) > 1' };
 
 const stock = (STYLE: 'right' | 'wrong', actions: NonNullable<EffectsFile['actions']>): EffectsFile => ({
   ...HEAD,
@@ -24,13 +26,13 @@ const stock = (STYLE: 'right' | 'wrong', actions: NonNullable<EffectsFile['actio
   effects: {},
   actions,
   always: {
-    'picked-once': { sql: 'select id from picks group by id having count(*) > 1' },
+    'picked-once': PICKED_ONCE,
     'nothing-stuck': { sql: "select id from orders where state = 'queued'", eventually: true },
   },
 });
 
 test('the next action waits for the job', async () => {
-  const file = stock('right', { order: ORDER, ship: { call: 'POST /ship/{order}', after: 'order' } });
+  const file = stock('right', { order: ORDER, ship: SHIP });
   const { exitCode, text } = await tested(file, { only: 'repeat', depth: 1 });
   expect(exitCode, text).toBe(0);
 });
@@ -38,4 +40,20 @@ test('the next action waits for the job', async () => {
 test("the job's statements get faults", async () => {
   const { result, text } = await tested(stock('wrong', { order: ORDER }), { only: 'kill-after', depth: 1 });
   expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.picked-once']);
+});
+
+describe('if no invariant looks for the job', () => {
+  const always = { 'picked-once': PICKED_ONCE };
+
+  test('the next action waits for it all the same', async () => {
+    const file = stock('right', { order: ORDER, ship: SHIP });
+    const { exitCode, text } = await tested({ ...file, always }, { only: 'repeat', depth: 1 });
+    expect(exitCode, text).toBe(0);
+  });
+
+  test('its statements get faults all the same', async () => {
+    const file = stock('wrong', { order: ORDER });
+    const { result, text } = await tested({ ...file, always }, { only: 'kill-after', depth: 1 });
+    expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.picked-once']);
+  });
 });
