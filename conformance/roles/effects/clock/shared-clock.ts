@@ -1,8 +1,7 @@
 /** The harness's side of `library/clock.h`: the file through which the processes of one job share a clock. */
 import { spawnSync } from 'node:child_process';
-import { chmodSync, closeSync, ftruncateSync, mkdtempSync, openSync, readSync, writeSync } from 'node:fs';
+import { chmodSync, closeSync, fstatSync, ftruncateSync, mkdtempSync, openSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { machineTime } from '../../../../io/clock.ts';
 import { provideLibrary } from './compiled.ts';
 import { Waker } from './waker.ts';
 
@@ -11,8 +10,6 @@ const [TURN, OFFSETS, JUMP_COUNT, JUMPS] = [0, 1, 3, 4];
 const MAX_JUMPS = 2 ** 16;
 const DEADLINES = JUMPS + 2 * MAX_JUMPS;
 const WORDS = DEADLINES + 2 ** 22;
-/** The kernel stamps files by a clock that is up to one tick behind. */
-const TICK_MS = 4;
 
 /** The flags in the lowest bits of a deadline. */
 const [WAKES_ITSELF, KEEPS_TIMERS] = [1, 2];
@@ -67,9 +64,10 @@ export class SharedClock {
   }
 
   advance(ms: number): void {
+    if (this.isClosed) return;
     this.offset += Math.ceil(ms);
     this.jumps = Math.min(this.jumps + 1, MAX_JUMPS - 1);
-    this.write(JUMPS + 2 * (this.jumps - 1), nanoseconds(machineTime() - TICK_MS), nanoseconds(this.offset));
+    this.write(JUMPS + 2 * (this.jumps - 1), this.stampOfFiles(), nanoseconds(this.offset));
     this.publish();
   }
 
@@ -110,6 +108,20 @@ export class SharedClock {
     spawnSync('/bin/sh', ['-c', ':'], { env: this.environment });
     if (this.newStarts().length > 0) return undefined;
     return '/bin/sh did not load the clock: TMPDIR must allow programs, and have no space or colon in its path';
+  }
+
+  /**
+   * The time with which the kernel would stamp a file now. That can be several ticks behind the machine's time, so it is read from
+   * a file: one that is written later has no earlier stamp. Since Linux 6.13, a write that follows a `stat` within one tick gets
+   * an exact stamp. So after the second write here, no file that was written earlier has the same.
+   */
+  private stampOfFiles(): bigint {
+    const touch = (): bigint => {
+      this.write(TURN, BigInt(this.turn));
+      return fstatSync(this.file, { bigint: true }).mtimeNs;
+    };
+    touch();
+    return touch();
   }
 
   private publish(): void {

@@ -138,6 +138,16 @@ it('once closed, leaves alone the files that have got its descriptors', () => {
   for (const descriptor of descriptors) closeSync(descriptor);
 });
 
+it("takes a file that is made just after a jump for new, however far the kernel's stamps are behind", () => {
+  const ages: number[] = [];
+  for (let round = 0; round < 20; round++) {
+    clock.advance(DAY);
+    writeFileSync(join(folder, `made-${round}`), '');
+    ages.push(Number(shell(`echo $(( $(date +%s) - $(stat -c %Y made-${round}) ))`)));
+  }
+  expect(ages.filter((seconds) => seconds > 600)).toEqual([]);
+});
+
 it('lets a signal interrupt a wait', async () => {
   const child = started(`python3 -c 'import signal, time; signal.signal(10, lambda *_: exit(7)); time.sleep(900)'`);
   await pass(1);
