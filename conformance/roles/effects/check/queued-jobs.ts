@@ -74,10 +74,19 @@ const requestsOf = ({ order, name, verb }: Operation, { events }: History): read
 const saysOnlyAccepted = (operation: Operation, history: History): boolean =>
   operation.wasPending === true || requestsOf(operation, history).some(({ status }) => status === ACCEPTED);
 
-/** The last request of the operation that began last, if the server has said that it only queues a job. */
-export function latestRequestIfQueued(history: History): CallEvent | undefined {
-  const latest = history.operations.toSorted((a, b) => (a.began ?? 0) - (b.began ?? 0)).at(-1);
-  return latest !== undefined && saysOnlyAccepted(latest, history) ? requestsOf(latest, history).at(-1) : undefined;
+const latestOperationIn = ({ operations }: History): Operation | undefined =>
+  operations.toSorted((a, b) => (a.began ?? 0) - (b.began ?? 0)).at(-1);
+
+/** The last request of the operation that began last. */
+export function latestRequestIn(history: History): CallEvent | undefined {
+  const latest = latestOperationIn(history);
+  return latest && requestsOf(latest, history).at(-1);
+}
+
+/** Whether the server has said that the operation which began last only queues a job. */
+export function isQueued(history: History): boolean {
+  const latest = latestOperationIn(history);
+  return latest !== undefined && saysOnlyAccepted(latest, history);
 }
 
 /** A script or a command can only say that it has queued the job. A server says so by `pending`, or by the status 202. */

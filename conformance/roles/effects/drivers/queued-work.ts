@@ -10,9 +10,8 @@
  *   the end of a race. `finish` counts its time from the latest one.
  */
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
-import { faultNamed } from '../../../search/faults.ts';
 import { check, mayResolveLater, type Violation } from '../check/check.ts';
-import { latestRequestIfQueued } from '../check/queued-jobs.ts';
+import { isQueued, latestRequestIn } from '../check/queued-jobs.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import {
   type CallEvent,
@@ -21,25 +20,19 @@ import {
   changesIn,
   type Event,
   isFault,
-  isUnclear,
   PROGRAM,
   SECOND_WORKER,
 } from '../history/events.ts';
 import type { History } from '../history/history.ts';
-import {
-  clearedUpFaultsIn,
-  deliveriesIn,
-  firstJobCallIn,
-  hasFaultAtWorker,
-  isJobCall,
-  isTellingProviderCall,
-} from '../history/jobs.ts';
+import { clearedUpFaultsIn, deliveriesIn, firstJobCallIn, hasFaultAtWorker, isJobCall } from '../history/jobs.ts';
 import type { Arrival } from '../sandbox/callers.ts';
 import type { ClientHistory } from './driver.ts';
 import { PollInterval } from './poll-interval.ts';
 import { awaitQuiet } from './quiet.ts';
+import { isInOutage, mayRetry, providerCallsOfWorker } from './retries.ts';
 import type { RunParts } from './run-parts.ts';
 import { awaitAsleep, LOOK_MS } from './sleeping-worker.ts';
+import { isJobNeededNext, isJobOfTestedActionToCome } from './undescribed-jobs.ts';
 import type { Workers } from './workers.ts';
 
 interface Host extends RunParts {
@@ -178,7 +171,7 @@ export class QueuedWork {
         if (mayStillWork) continue;
         const allowedMs = isBehind ? this.msForMissingWork : this.msForDuplicateWork;
         if (waitedMs < allowedMs) continue;
-        if (isPollToCome && (isBehind || this.mayRetry) && waitedMs < this.msForUnknownPoll) continue;
+        if (isPollToCome && (isBehind || mayRetry(context.events)) && waitedMs < this.msForUnknownPoll) continue;
         if (isBehind) return this.noteWait();
         const hasWaited = await this.awaitSlowRetry();
         const hasFallenBehind = hasWaited && (await this.isBehind(read));
@@ -218,11 +211,14 @@ export class QueuedWork {
     return written?.limits?.repairMs ?? Math.max(limits.repairMs, limits.runMs);
   }
 
+  /** One turn for work that is missing. The run without faults knows its length once it has seen a job. */
+  private get turnMsForMissingWork(): number {
+    return this.context.isFaultless ? POLLS_PER_TURN * this.pollMs : this.turnMs;
+  }
+
   /** A job may queue another one. So after each new kind of call, a worker that polls gets one more turn. */
   private get mayPollForNextStep(): boolean {
-    const { context } = this;
-    const turnMs = context.isFaultless ? POLLS_PER_TURN * this.pollMs : this.turnMs;
-    return context.now() - this.latestNewPlaceAt < turnMs;
+    return this.context.now() - this.latestNewPlaceAt < this.turnMsForMissingWork;
   }
 
   private get isMeasuringWorker(): boolean {
@@ -233,7 +229,7 @@ export class QueuedWork {
   private get msForMissingWork(): number {
     const { spec, time } = this.context;
     const { repairMs } = spec.limits;
-    if (!this.isMeasuringWorker) return repairMs + this.turnMs + this.nextBackoffMs;
+    if (!this.isMeasuringWorker) return repairMs + this.turnMsForMissingWork + this.nextBackoffMs;
     /** The run without faults must find out how rarely the worker polls. So it waits longer, unless the file says how long. */
     if (time !== undefined) return jobsOf(spec).length > 0 ? repairMs : Math.max(repairMs, time.length);
     return this.msForUnknownPoll;
@@ -244,19 +240,12 @@ export class QueuedWork {
    * work twice.
    */
   private get msForDuplicateWork(): number {
-    const { faults, spec, schedule } = this.context;
+    const { faults, spec, schedule, events } = this.context;
     const isFaultStillToCome = schedule.length > 0 && faults.injectedCount === 0;
     if (isFaultStillToCome) return this.turnMs;
-    const last = this.lastProviderCall;
-    if (last !== undefined && isInOutage(last)) return this.msForMissingWork;
-    if (this.mayComeBackLate) return this.msForMissingWork;
-    const retryMs = this.mayRetry ? RETRY_SETTLES * spec.limits.settleMs : 0;
+    if (isInOutage(events) || this.mayComeBackLate) return this.msForMissingWork;
+    const retryMs = mayRetry(events) ? RETRY_SETTLES * spec.limits.settleMs : 0;
     return Math.min(this.msForMissingWork, this.turnMs + retryMs);
-  }
-
-  private get mayRetry(): boolean {
-    const last = this.lastProviderCall;
-    return last !== undefined && isUnclear(last);
   }
 
   /**
@@ -266,7 +255,7 @@ export class QueuedWork {
    */
   private async awaitSlowRetry(): Promise<boolean> {
     const { context } = this;
-    if (context.time !== undefined || !this.mayRetry) return false;
+    if (context.time !== undefined || !mayRetry(context.events)) return false;
     const { settleMs, repairMs } = context.spec.limits;
     const firstEvent = context.events.length;
     const giveUpAt = context.now() + repairMs;
@@ -278,28 +267,19 @@ export class QueuedWork {
 
   /**
    * Whether a job may return after its lease or backoff. That is waited for only if the file gives its length as `limits.repairMs`,
-   * and the worker has had no clear response from a provider since the last fault.
+   * and the worker has a call to retry, or has not called a provider since the last fault.
    */
   private get mayComeBackLate(): boolean {
     const { spec, time, events } = this.context;
     if (time !== undefined || spec.written?.limits?.repairMs === undefined || !hasFaultAtWorker(events)) return false;
-    const last = this.lastProviderCall;
+    const last = providerCallsOfWorker(events).at(-1);
     if (last === undefined) return true;
-    return isUnclear(last) || events.indexOf(last) < events.findLastIndex(isFault);
+    return mayRetry(events) || events.indexOf(last) < events.findLastIndex(isFault);
   }
 
   /** How long the worker may pause before its next try, if it is in an outage. */
   private get nextBackoffMs(): number {
-    const last = this.lastProviderCall;
-    return last !== undefined && isInOutage(last) ? BACKOFF_GROWTH * this.progress.gapMs : 0;
-  }
-
-  private get lastProviderCall(): CallEvent | undefined {
-    return this.providerCalls.at(-1);
-  }
-
-  private get providerCalls(): readonly CallEvent[] {
-    return callsIn(this.context.events).filter((call) => call.worker !== undefined && isTellingProviderCall(call));
+    return isInOutage(this.context.events) ? BACKOFF_GROWTH * this.progress.gapMs : 0;
   }
 
   private get hasBegunJob(): boolean {
@@ -307,7 +287,8 @@ export class QueuedWork {
   }
 
   private get progressCount(): number {
-    return this.context.events.filter(isProgress).length + clearedUpFaultsIn(this.providerCalls) + this.holds.ended;
+    const { events } = this.context;
+    return events.filter(isProgress).length + clearedUpFaultsIn(providerCallsOfWorker(events)) + this.holds.ended;
   }
 
   private get hasUnnotedProgress(): boolean {
@@ -336,7 +317,7 @@ export class QueuedWork {
     await afterWait();
   }
 
-  /** Whether the first job is still to come, or the checker would now find a violation that the worker can still repair. */
+  /** Whether an undescribed job is still to come, or the checker would now find a violation that the worker can still repair. */
   private async isBehind(read: ReadHistory): Promise<boolean> {
     const { spec, faults, log } = this.context;
     try {
@@ -347,8 +328,7 @@ export class QueuedWork {
       /** A program that fails even without faults has promised nothing to wait for. */
       const hasFailedOutright = all.some(({ rule }) => rule === 'EFFECT-WORKS');
       if (hasFailedOutright) return false;
-      /** The file may say nothing of what a job does. It is waited for all the same, or the later runs would not know the polls. */
-      if (this.isMeasuringWorker && this.mayStillOweJob(history)) return true;
+      if (this.awaitsUndescribedJob(history)) return true;
       return all.some((each) => mayBeUnfinished(each) && !this.waitsForTime(each, history));
     } catch (error) {
       /** A query may fail until the job has made what it reads, such as a table. */
@@ -357,21 +337,28 @@ export class QueuedWork {
     }
   }
 
+  /** The run without faults must see the tested action's job, or the later runs would know neither its calls nor the polls. */
+  private awaitsUndescribedJob(history: History): boolean {
+    const isToBeMeasured = this.isMeasuringWorker && isJobOfTestedActionToCome(this.context, history);
+    return (isToBeMeasured || isJobNeededNext(this.context, history)) && this.mayStillOweJob(history);
+  }
+
   /** Under a clock, an invariant with `eventually` is due only at the end of the run, unless it may be the only sign of a job. */
   private waitsForTime({ rule, name }: Violation, history: History): boolean {
     const { spec, time } = this.context;
     if (rule !== 'EFFECT-INVARIANT' || time === undefined || time.isRunningOut) return false;
     const isEventual = spec.always.some((invariant) => invariant.name === name && invariant.eventually === true);
-    return isEventual && !this.mayStillOweJob(history);
+    const mayShowJob = isQueued(history) && this.mayStillOweJob(history);
+    return isEventual && !mayShowJob;
   }
 
   /**
-   * Whether the latest response has only queued a job, and the worker has not had the time to see it and to do it. The wait must
-   * be no longer than that, since holds may expire in it.
+   * Whether the worker has not had the time to see a job of the latest request and to do it. The wait must be no longer than
+   * that, since holds may expire in it.
    */
   private mayStillOweJob(history: History): boolean {
     const { events, deployment, spec } = this.context;
-    const request = latestRequestIfQueued(history);
+    const request = latestRequestIn(history);
     if (request === undefined) return false;
     const firstEvent = events.indexOf(request);
     const waitedMs = this.context.now() - this.progress.at;
@@ -391,5 +378,3 @@ export class QueuedWork {
     log.record({ type: 'note', kind: 'other', party: CLIENT, text, isEndOfWait: true });
   }
 }
-
-const isInOutage = ({ fault }: CallEvent): boolean => fault !== null && faultNamed(fault).lasts === true;

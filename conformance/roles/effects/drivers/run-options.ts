@@ -27,6 +27,8 @@ export interface RunOptions {
   readonly isOutageLong?: boolean;
   /** The actions that cancel a job, and are refused once it is done. By default, those that `root` has found. */
   readonly earlyActions?: readonly string[] | undefined;
+  /** The actions whose job a later action needs, although the checker does not miss it. By default, those that `root` has found. */
+  readonly awaitedActions?: readonly string[] | undefined;
   /** How large the steps of the clock are. */
   readonly grain?: Grain;
   /** The name of a book, list or invariant that is read at each step. */
@@ -46,9 +48,10 @@ export interface Baseline {
   readonly orders: Readonly<Record<string, readonly string[]>>;
   /** The kinds of calls that came while no request was open. */
   readonly jobs: readonly string[];
-  /** These two are explained in `RunOptions`. */
+  /** These three are explained in `RunOptions`. */
   readonly pollingTransactions?: readonly string[] | undefined;
   readonly earlyActions?: readonly string[] | undefined;
+  readonly awaitedActions?: readonly string[] | undefined;
   /** How long the worker may take to notice a job. */
   readonly pollMs?: number | undefined;
   /** The program did not respond, or end, while its job was held. */

@@ -26,6 +26,7 @@ export interface RunParts extends Pick<Watchdog, 'until' | 'pause' | 'disturbed'
   readonly action: Action | undefined;
   readonly isFaultless: boolean;
   readonly isHurried: boolean;
+  readonly awaitedActions: readonly string[];
   readonly values: Values;
   readonly events: readonly Event[];
   readonly log: EventLog;

@@ -37,6 +37,7 @@ export type Part = {
   | 'traced'
   | 'pollingTransactions'
   | 'earlyActions'
+  | 'awaitedActions'
   | 'isOutageLong'
 >;
 

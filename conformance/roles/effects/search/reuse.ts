@@ -56,8 +56,17 @@ function needsColdProcess({ schedule: [firstFault], action }: Part, root: Run, c
 }
 
 /** The run without faults for this action. It need not wait for later calls unless the program works in the background. */
-function controlFor(action: Action | undefined, { hasBackground, pollingTransactions, earlyActions }: Run): Part {
-  return { schedule: [], root: undefined, action, isHurried: !hasBackground, pollingTransactions, earlyActions };
+function controlFor(action: Action | undefined, root: Run): Part {
+  const { hasBackground, pollingTransactions, earlyActions, awaitedActions } = root;
+  return {
+    schedule: [],
+    root: undefined,
+    action,
+    isHurried: !hasBackground,
+    pollingTransactions,
+    earlyActions,
+    awaitedActions,
+  };
 }
 
 export class Reuse {

@@ -39,18 +39,40 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
 
 const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
 
+/** The run of one action. If that is refused, it may only have come too late or too early for a job. */
+async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
+  const run = await play(part);
+  if (run === undefined || !doesNotWork(run)) return run;
+  return (await playBeforeJob(part, spec, play)) ?? playAfterJob(part, run, play);
+}
+
 /**
  * An action that cancels a queued job may work only while that job is pending. If it fails once the job is done, it is tried again
  * as an *early action*, which is sent before the job runs. If that works, all later runs send it so.
  */
-async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
+async function playBeforeJob(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const { action } = part;
-  const run = await play(part);
-  if (action === undefined || run === undefined || !doesNotWork(run)) return run;
+  if (action === undefined) return undefined;
   const cancelsJob = actionsBefore(action, spec).some((each) => undoesAction(action, each) && mayQueueJob(each, spec));
-  if (!cancelsJob) return run;
+  if (!cancelsJob) return undefined;
   const early = await play({ ...part, earlyActions: [action.name] });
-  return early === undefined || doesNotWork(early) ? run : early;
+  return early === undefined || doesNotWork(early) ? undefined : early;
+}
+
+/**
+ * A refused action may need a job of which the file says nothing. So the action before it becomes an *awaited action*, after which
+ * the worker gets its whole time. If that works, all later runs wait so. A chain of actions may have several such jobs.
+ * Returns the run that has got furthest along the chain.
+ */
+async function playAfterJob(part: Part, refused: Run, play: Play): Promise<Run> {
+  const { actionBeforeRefusal: name, awaitedActions = [] } = refused;
+  if (name === undefined || awaitedActions.includes(name)) return refused;
+  const run = await play({ ...part, awaitedActions: [...awaitedActions, name] });
+  const isRefusedAgain = run?.actionBeforeRefusal === name;
+  if (run === undefined || isRefusedAgain) return refused;
+  const furthest = doesNotWork(run) ? await playAfterJob(part, run, play) : run;
+  const warning = `the file does not say what the job of ${name} makes, so each run waits at least limits.repairMs for it. Without that wait, a later action was refused`;
+  return { ...furthest, warnings: [...furthest.warnings, warning] };
 }
 
 const pollingTransactionsOf = (runs: readonly Run[]): string[] => [
@@ -130,6 +152,7 @@ function joined(runs: readonly Run[]): Run | undefined {
       polled: runs.flatMap(({ polled = [] }) => polled),
       pollingTransactions: pollingTransactionsOf(runs),
       earlyActions: runs.flatMap(({ earlyActions = [] }) => earlyActions),
+      awaitedActions: runs.flatMap(({ awaitedActions = [] }) => awaitedActions),
       pollMs: Math.max(...runs.map(({ pollMs = 0 }) => pollMs)),
       workerStatements: runs.flatMap(({ workerStatements = [] }) => workerStatements),
       exercised: runs.flatMap(({ exercised = [] }) => exercised),

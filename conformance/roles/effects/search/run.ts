@@ -71,6 +71,10 @@ export const runSchema = playedSchema.extend({
   commandMs: z.record(z.string(), z.number()).optional(),
   /** Only of the run without faults: the actions that cancel a job, and are refused once it is done. */
   earlyActions: z.array(z.string()).optional(),
+  /** Only of the run without faults: the actions whose job a later action needs, although the checker does not miss it. */
+  awaitedActions: z.array(z.string()).optional(),
+  /** Only of a run without faults that has failed: the action just before the one that was refused. */
+  actionBeforeRefusal: z.string().optional(),
   /** Only of the run without faults: how long the worker may take to notice a job. */
   pollMs: z.number().optional(),
   /** The program did not respond, or end, while its job was held. */

@@ -13,6 +13,7 @@ import { caseId, RULES } from '../check/rules/index.ts';
 import type { Recording } from '../drivers/driver.ts';
 import { usualAnswersIn } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
+import { actionBeforeRefusal } from '../drivers/undescribed-jobs.ts';
 import { type CallEvent, callsIn, changesIn } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import { deliveriesIn } from '../history/jobs.ts';
@@ -106,7 +107,9 @@ function isAtPoll({ id, call }: Point, { faults, polls }: RunContext): boolean {
   return polls.isPolled(place) && firstRound?.id !== id;
 }
 
-function workerFactsOf({ spec, faults, polls, queue, races }: RunContext, { events }: History): Partial<Run> {
+function workerFactsOf(context: RunContext, history: History): Partial<Run> {
+  const { spec, faults, polls, queue, races, isFaultless, awaitedActions } = context;
+  const { events } = history;
   const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
   const isAtStatementWithoutEffect = (pointId: string) => {
     const statement = statementAt(parsePoint(pointId).place);
@@ -117,6 +120,7 @@ function workerFactsOf({ spec, faults, polls, queue, races }: RunContext, { even
     waitsForJob: races.hasHeldJobInVain,
     hasTwoConsumers: races.hasSeenTwoConsumers,
     workerStatements: [...faults.ofWorker].filter(isAtStatementWithoutEffect),
+    ...(isFaultless && { awaitedActions: [...awaitedActions], actionBeforeRefusal: actionBeforeRefusal(history) }),
   };
 }
 

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
 import { failedIn, HEAD, tester } from '../tested.ts';
 import { PROGRAMS } from './files.ts';
+import { played } from './played.ts';
 
 const { tested } = tester();
 
@@ -55,5 +56,33 @@ describe('if no invariant looks for the job', () => {
     const file = stock('wrong', { order: ORDER });
     const { result, text } = await tested({ ...file, always }, { only: 'kill-after', depth: 1 });
     expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.picked-once']);
+  });
+
+  test('the next action waits until a slow job has ended, and a warning names that wait', async () => {
+    const file = stock('right', { order: ORDER, ship: SHIP });
+    const run = await played({ ...file, always, env: { STYLE: 'right', PICK: '5' } });
+    expect(run.warnings.join()).toContain('does not say what the job of order makes');
+  });
+
+  test('each job of a chain is waited for, even behind the status 200', async () => {
+    const again = { call: 'POST /pick-again/{order}', after: 'order' };
+    const file = stock('right', { order: ORDER, again, ship: { ...SHIP, after: 'again' } });
+    const strayPicks = { sql: 'select id from picks where id not in (select id from orders)' };
+    const run = await played({ ...file, always: { 'no-stray-pick': strayPicks } });
+    expect(new Set(run.awaitedActions)).toEqual(new Set(['order', 'again']));
+  });
+
+  test('an action that is refused even after the job still fails', async () => {
+    const file = stock('right', { order: ORDER, ship: { ...SHIP, call: 'POST /ship/another-{order}' } });
+    const { result, text } = await tested({ ...file, always }, { only: 'repeat', depth: 1 });
+    expect(failedIn(result), text).toEqual(['EFFECT-WORKS']);
+  });
+
+  test('an earlier 202 without a job does not make the polls look rarer', async () => {
+    const signUp = { call: 'POST /sign-up/{order}' };
+    const file = stock('right', { 'sign-up': signUp, order: { ...ORDER, after: 'sign-up' } });
+    const { pollMs } = await played({ ...file, always });
+    expect(pollMs).toBeGreaterThan(25_000);
+    expect(pollMs).toBeLessThan(45_000);
   });
 });

@@ -112,6 +112,19 @@ describe('a late retry under a new key is seen', () => {
     expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);
   });
 
+  test('although the job first repeats a call about another effect', async () => {
+    const customer = 'curl -sf -X POST -H "Idempotency-Key: c" $BANK_URL/customers';
+    const job = `${customer} && sleep 3 && curl -sf -X POST $BANK_URL/charges && rm $HOME/job`;
+    const file: EffectsFile = {
+      ...BANK,
+      run: 'touch $HOME/job',
+      worker: `while sleep 0.1; do if [ -e $HOME/job ]; then ${job}; fi; done`,
+      effects: { ...BANK.effects, customer: { at: 'bank', do: 'POST /customers' } },
+      limits: { repairMs: 8_000 },
+    };
+    expect((await played(file, 'reply-lost', 'charge.do#1')).broken).toEqual(['SAGA-DOUBLE.charge']);
+  });
+
   test('if the worker computes until then', async () => {
     const run = await played(shop('new-key labours', 0.1), 'reply-lost');
     expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);

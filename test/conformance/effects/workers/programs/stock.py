@@ -1,6 +1,8 @@
 """
 A model-written shop. Without an argument it is the server. With `work` it is the worker, which looks for queued orders twice a
-minute and picks the item of each. With STYLE=wrong, the pick and the order's new state are two transactions.
+minute and picks the item of each, which takes PICK seconds. With STYLE=wrong, the pick and the order's new state are two transactions.
+An order that was picked can be queued again for another pick, and that request responds with 200. A sign-up responds with 202, and
+leaves nothing to do.
 """
 import os
 import sys
@@ -19,6 +21,11 @@ def queue(order):
     return 202
 
 
+def pick_again(order):
+    db.execute("update orders set state = 'queued' where id = %s and state = 'picked'", (order,))
+    return 200 if db.rowcount > 0 else 400
+
+
 def ship(order):
     db.execute("update orders set state = 'shipped' where id = %s and state <> 'queued'", (order,))
     return 200 if db.rowcount > 0 else 400
@@ -27,7 +34,8 @@ def ship(order):
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         _, action, order = self.path.split("/")
-        self.send_response({"order": queue, "ship": ship}[action](order))
+        handlers = {"order": queue, "pick-again": pick_again, "ship": ship, "sign-up": lambda _: 202}
+        self.send_response(handlers[action](order))
         self.end_headers()
 
 
@@ -44,6 +52,9 @@ def work():
     while True:
         db.execute("select id from orders where state = 'queued'")
         for (order,) in db.fetchall():
+            if "PICK" in os.environ:
+                db.execute("select state from orders where id = %s", (order,))
+                time.sleep(float(os.environ["PICK"]))
             pick(order)
         time.sleep(30)
 
