@@ -32,7 +32,7 @@ import { awaitQuiet } from './quiet.ts';
 import { isInOutage, mayRetry, providerCallsOfWorker } from './retries.ts';
 import type { RunParts } from './run-parts.ts';
 import { awaitAsleep, LOOK_MS } from './sleeping-worker.ts';
-import { isJobNeededNext, isJobOfTestedActionToCome } from './undescribed-jobs.ts';
+import { hasShownJob, isJobNeededNext, requestWithJobToCome } from './undescribed-jobs.ts';
 import type { Workers } from './workers.ts';
 
 interface Host extends RunParts {
@@ -58,6 +58,8 @@ const mayBeUnfinished = (violation: Violation): boolean =>
   mayResolveLater(violation) || MAY_BE_UNFINISHED.includes(violation.rule);
 
 export class QueuedWork {
+  /** The actions whose response has promised a job, for which this run has waited in vain. */
+  readonly awaitedInVain = new Set<string>();
   private readonly context: Host;
   private readonly interval = new PollInterval();
   /** The kinds of the worker's calls that are not its routine, and when a new kind last came. All times are on the program's clock. */
@@ -67,6 +69,8 @@ export class QueuedWork {
   private readonly holds = { begun: 0, ended: 0 };
   /** The progress that was noted last: how much there had been in all, when it was noted, and how long after the note before. */
   private progress = { count: -1, at: 0, gapMs: 0 };
+  /** The request for whose undescribed job `finish` is waiting. */
+  private awaitedRequest: CallEvent | undefined;
 
   constructor(context: Host) {
     this.context = context;
@@ -178,6 +182,9 @@ export class QueuedWork {
         if (!hasFallenBehind && !this.hasUnnotedProgress) return;
       }
     });
+    const request = this.awaitedRequest;
+    this.awaitedRequest = undefined;
+    if (request?.effect && !hasShownJob(request, context.events)) this.awaitedInVain.add(request.effect);
   }
 
   /** One turn, by the interval that the run without faults has measured. */
@@ -328,8 +335,8 @@ export class QueuedWork {
       /** A program that fails even without faults has promised nothing to wait for. */
       const hasFailedOutright = all.some(({ rule }) => rule === 'EFFECT-WORKS');
       if (hasFailedOutright) return false;
-      if (this.awaitsUndescribedJob(history)) return true;
-      return all.some((each) => mayBeUnfinished(each) && !this.waitsForTime(each, history));
+      const isWorkMissing = all.some((each) => mayBeUnfinished(each) && !this.waitsForTime(each, history));
+      return isWorkMissing || this.awaitsUndescribedJob(history);
     } catch (error) {
       /** A query may fail until the job has made what it reads, such as a table. */
       if (error instanceof CouldNotRun) return this.context.now() - this.progress.at < spec.limits.repairMs;
@@ -337,10 +344,13 @@ export class QueuedWork {
     }
   }
 
-  /** The run without faults must see the tested action's job, or the later runs would know neither its calls nor the polls. */
+  /** The run without faults must see the first job, or the later runs would know neither its calls nor the polls. */
   private awaitsUndescribedJob(history: History): boolean {
-    const isToBeMeasured = this.isMeasuringWorker && isJobOfTestedActionToCome(this.context, history);
-    return (isToBeMeasured || isJobNeededNext(this.context, history)) && this.mayStillOweJob(history);
+    if (isJobNeededNext(this.context, history)) return this.mayStillOweJob(history);
+    const request = this.isMeasuringWorker ? requestWithJobToCome(this.context, history) : undefined;
+    if (request === undefined || !this.mayStillOweJob(history)) return false;
+    this.awaitedRequest = request;
+    return true;
   }
 
   /** Under a clock, an invariant with `eventually` is due only at the end of the run, unless it may be the only sign of a job. */

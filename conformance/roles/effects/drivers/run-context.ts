@@ -54,6 +54,7 @@ export class RunContext {
   readonly isOutageLong: boolean;
   readonly earlyActions: readonly string[];
   readonly awaitedActions: readonly string[];
+  readonly joblessActions: readonly string[];
 
   /** It makes the names and ids of this run differ from those of every other. */
   readonly nonce = randomBytes(5).toString('hex');
@@ -96,6 +97,7 @@ export class RunContext {
     this.isOutageLong = options.isOutageLong ?? false;
     this.earlyActions = options.earlyActions ?? root?.earlyActions ?? [];
     this.awaitedActions = options.awaitedActions ?? root?.awaitedActions ?? [];
+    this.joblessActions = options.joblessActions ?? [];
     this.faults = new FaultPoints(schedule, (place) => this.time?.spares(place) === true);
     this.watchdog = new Watchdog(spec.limits.runMs, this.log, this.faults);
     this.processes = new Processes(this, this.log, this.watchdog, () => this.provider.endOutages());

@@ -29,6 +29,8 @@ export interface RunOptions {
   readonly earlyActions?: readonly string[] | undefined;
   /** The actions whose job a later action needs, although the checker does not miss it. By default, those that `root` has found. */
   readonly awaitedActions?: readonly string[] | undefined;
+  /** The actions whose response promises a job, although none follows. A run without faults does not wait for one. */
+  readonly joblessActions?: readonly string[] | undefined;
   /** How large the steps of the clock are. */
   readonly grain?: Grain;
   /** The name of a book, list or invariant that is read at each step. */

@@ -27,6 +27,7 @@ export interface RunParts extends Pick<Watchdog, 'until' | 'pause' | 'disturbed'
   readonly isFaultless: boolean;
   readonly isHurried: boolean;
   readonly awaitedActions: readonly string[];
+  readonly joblessActions: readonly string[];
   readonly values: Values;
   readonly events: readonly Event[];
   readonly log: EventLog;

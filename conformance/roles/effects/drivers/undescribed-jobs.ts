@@ -1,11 +1,11 @@
 /**
- * A file may say nothing of what a job does, so that the checker never misses it. To wait for such a job after every request would
- * do harm: if none comes, holds expire meanwhile, and the wait is taken for the interval of the worker's polls.
+ * A file may say nothing of what a job does, so that the checker never misses it. These functions tell when such a job is waited
+ * for all the same. search/root.ts finds the *jobless* and the *awaited* actions that they use.
  */
 import { isQueued, latestRequestIn } from '../check/queued-jobs.ts';
-import { callsIn } from '../history/events.ts';
+import { type CallEvent, callsIn, type Event } from '../history/events.ts';
 import { type History, hasSucceeded } from '../history/history.ts';
-import { isJobCall } from '../history/jobs.ts';
+import { firstJobCallIn, isJobCall } from '../history/jobs.ts';
 import type { RunParts } from './run-parts.ts';
 
 /** Whether a later action is refused until the job of the latest request is done. */
@@ -14,17 +14,20 @@ export function isJobNeededNext({ action, awaitedActions }: RunParts, history: H
   return effect !== action?.name && awaitedActions.some((name) => name === effect);
 }
 
-/**
- * Whether the action under test has queued a job that the worker has not shown yet. No request follows it in the run without
- * faults, so only a hold of its own could suffer from the wait.
- */
-export function isJobOfTestedActionToCome({ action, events }: RunParts, history: History): boolean {
+/** Whether the worker has begun a job since this request. A call to a route that makes no effect, such as a mail, counts too. */
+export function hasShownJob(request: CallEvent, events: readonly Event[]): boolean {
+  const firstEvent = events.indexOf(request);
+  const hasCalledProvider = callsIn(events.slice(firstEvent)).some((call) => isJobCall(call) && !call.isStatement);
+  return hasCalledProvider || firstJobCallIn(events, firstEvent) !== undefined;
+}
+
+/** The latest request of an action, if its response has promised a job that may still come. */
+export function requestWithJobToCome(context: RunParts, history: History): CallEvent | undefined {
+  const { action, joblessActions, events } = context;
   const request = latestRequestIn(history);
-  if (action === undefined || request?.effect !== action.name || !isQueued(history)) return false;
-  const makesHold = [...action.claims.values()].includes('held');
-  const laterCalls = callsIn(events.slice(events.indexOf(request)));
-  const hasCalledProvider = laterCalls.some((call) => isJobCall(call) && call.isStatement !== true);
-  return !makesHold && !hasCalledProvider;
+  if (action === undefined || request === undefined || !isQueued(history)) return undefined;
+  const isKnownToBeJobless = joblessActions.some((name) => name === request.effect);
+  return isKnownToBeJobless || hasShownJob(request, events) ? undefined : request;
 }
 
 /** The action that has succeeded just before the first one that did not. */

@@ -38,6 +38,7 @@ export type Part = {
   | 'pollingTransactions'
   | 'earlyActions'
   | 'awaitedActions'
+  | 'joblessActions'
   | 'isOutageLong'
 >;
 

@@ -57,7 +57,7 @@ function needsColdProcess({ schedule: [firstFault], action }: Part, root: Run, c
 
 /** The run without faults for this action. It need not wait for later calls unless the program works in the background. */
 function controlFor(action: Action | undefined, root: Run): Part {
-  const { hasBackground, pollingTransactions, earlyActions, awaitedActions } = root;
+  const { hasBackground, pollingTransactions, earlyActions, awaitedActions, joblessActions } = root;
   return {
     schedule: [],
     root: undefined,
@@ -66,6 +66,7 @@ function controlFor(action: Action | undefined, root: Run): Part {
     pollingTransactions,
     earlyActions,
     awaitedActions,
+    joblessActions,
   };
 }
 

@@ -39,10 +39,18 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
 
 const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
 
-/** The run of one action. If that is refused, it may only have come too late or too early for a job. */
+/**
+ * The run of one action. If it has waited for a job that never came, it is made again without that wait, in which holds may have
+ * expired, and which would be taken for the interval of the polls. If an action is refused, it may only have come too late or too
+ * early for a job.
+ */
 async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const run = await play(part);
-  if (run === undefined || !doesNotWork(run)) return run;
+  if (run === undefined) return undefined;
+  const { joblessActions = [] } = run;
+  const hasWaitedInVain = joblessActions.some((name) => !part.joblessActions?.includes(name));
+  if (hasWaitedInVain) return playAction({ ...part, joblessActions }, spec, play);
+  if (!doesNotWork(run)) return run;
   return (await playBeforeJob(part, spec, play)) ?? playAfterJob(part, run, play);
 }
 
@@ -153,6 +161,7 @@ function joined(runs: readonly Run[]): Run | undefined {
       pollingTransactions: pollingTransactionsOf(runs),
       earlyActions: runs.flatMap(({ earlyActions = [] }) => earlyActions),
       awaitedActions: runs.flatMap(({ awaitedActions = [] }) => awaitedActions),
+      joblessActions: runs.flatMap(({ joblessActions = [] }) => joblessActions),
       pollMs: Math.max(...runs.map(({ pollMs = 0 }) => pollMs)),
       workerStatements: runs.flatMap(({ workerStatements = [] }) => workerStatements),
       exercised: runs.flatMap(({ exercised = [] }) => exercised),

@@ -73,6 +73,8 @@ export const runSchema = playedSchema.extend({
   earlyActions: z.array(z.string()).optional(),
   /** Only of the run without faults: the actions whose job a later action needs, although the checker does not miss it. */
   awaitedActions: z.array(z.string()).optional(),
+  /** Only of the run without faults: the actions whose response promises a job, although none follows. */
+  joblessActions: z.array(z.string()).optional(),
   /** Only of a run without faults that has failed: the action just before the one that was refused. */
   actionBeforeRefusal: z.string().optional(),
   /** Only of the run without faults: how long the worker may take to notice a job. */

@@ -108,7 +108,7 @@ function isAtPoll({ id, call }: Point, { faults, polls }: RunContext): boolean {
 }
 
 function workerFactsOf(context: RunContext, history: History): Partial<Run> {
-  const { spec, faults, polls, queue, races, isFaultless, awaitedActions } = context;
+  const { spec, faults, polls, queue, races, isFaultless, awaitedActions, joblessActions } = context;
   const { events } = history;
   const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
   const isAtStatementWithoutEffect = (pointId: string) => {
@@ -120,7 +120,11 @@ function workerFactsOf(context: RunContext, history: History): Partial<Run> {
     waitsForJob: races.hasHeldJobInVain,
     hasTwoConsumers: races.hasSeenTwoConsumers,
     workerStatements: [...faults.ofWorker].filter(isAtStatementWithoutEffect),
-    ...(isFaultless && { awaitedActions: [...awaitedActions], actionBeforeRefusal: actionBeforeRefusal(history) }),
+    ...(isFaultless && {
+      awaitedActions: [...awaitedActions],
+      joblessActions: [...joblessActions, ...queue.awaitedInVain],
+      actionBeforeRefusal: actionBeforeRefusal(history),
+    }),
   };
 }
 

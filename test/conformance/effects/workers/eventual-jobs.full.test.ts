@@ -58,9 +58,15 @@ describe('if no invariant looks for the job', () => {
     expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.picked-once']);
   });
 
+  test('an action that works before the job too is sent after it', async () => {
+    const file = stock('right', { order: ORDER, cancel: { call: 'POST /cancel/{order}', after: 'order' } });
+    const { points } = await played({ ...file, always });
+    expect(points.map(({ id }) => id)).toContain('cancel/sql(delete from picks where id = ?)#1');
+  });
+
   test('the next action waits until a slow job has ended, and a warning names that wait', async () => {
     const file = stock('right', { order: ORDER, ship: SHIP });
-    const run = await played({ ...file, always, env: { STYLE: 'right', PICK: '5' } });
+    const run = await played({ ...file, always, env: { STYLE: 'right', POLL: '1', PICK: '5' } });
     expect(run.warnings.join()).toContain('does not say what the job of order makes');
   });
 
@@ -69,7 +75,7 @@ describe('if no invariant looks for the job', () => {
     const file = stock('right', { order: ORDER, again, ship: { ...SHIP, after: 'again' } });
     const strayPicks = { sql: 'select id from picks where id not in (select id from orders)' };
     const run = await played({ ...file, always: { 'no-stray-pick': strayPicks } });
-    expect(new Set(run.awaitedActions)).toEqual(new Set(['order', 'again']));
+    expect(run.awaitedActions).toEqual(['again']);
   });
 
   test('an action that is refused even after the job still fails', async () => {

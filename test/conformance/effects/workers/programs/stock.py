@@ -1,8 +1,10 @@
 """
-A model-written shop. Without an argument it is the server. With `work` it is the worker, which looks for queued orders twice a
-minute and picks the item of each, which takes PICK seconds. With STYLE=wrong, the pick and the order's new state are two transactions.
+A model-written shop. Without an argument it is the server. With `work` it is the worker, which looks for queued orders every POLL
+seconds, by default twice a minute, and picks the item of each, which takes PICK seconds. With STYLE=wrong, the pick and the order's
+new state are two transactions.
+
 An order that was picked can be queued again for another pick, and that request responds with 200. A sign-up responds with 202, and
-leaves nothing to do.
+leaves nothing to do. A cancel always succeeds, and takes back the pick if there is one.
 """
 import os
 import sys
@@ -26,6 +28,13 @@ def pick_again(order):
     return 200 if db.rowcount > 0 else 400
 
 
+def cancel(order):
+    db.execute("update orders set state = 'cancelled' where id = %s and state = 'queued'", (order,))
+    if db.rowcount == 0:
+        db.execute("delete from picks where id = %s", (order,))
+    return 200
+
+
 def ship(order):
     db.execute("update orders set state = 'shipped' where id = %s and state <> 'queued'", (order,))
     return 200 if db.rowcount > 0 else 400
@@ -34,7 +43,7 @@ def ship(order):
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         _, action, order = self.path.split("/")
-        handlers = {"order": queue, "pick-again": pick_again, "ship": ship, "sign-up": lambda _: 202}
+        handlers = {"order": queue, "pick-again": pick_again, "cancel": cancel, "ship": ship, "sign-up": lambda _: 202}
         self.send_response(handlers[action](order))
         self.end_headers()
 
@@ -56,7 +65,7 @@ def work():
                 db.execute("select state from orders where id = %s", (order,))
                 time.sleep(float(os.environ["PICK"]))
             pick(order)
-        time.sleep(30)
+        time.sleep(float(os.environ.get("POLL", 30)))
 
 
 if "work" in sys.argv:
