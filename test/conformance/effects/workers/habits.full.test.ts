@@ -107,6 +107,8 @@ describe('a worker that sleeps before its first poll gets the time until its nex
 });
 
 describe('a late retry under a new key is seen', () => {
+  const REMOVAL_OF_JOB = 'pay/sql(delete from jobs where id = ?)#1';
+
   test('if the file gives the worker so long', async () => {
     const run = await played(shop('late-retry', 0.1, { limits: { repairMs: 8_000 } }), 'reply-lost');
     expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);
@@ -123,6 +125,16 @@ describe('a late retry under a new key is seen', () => {
       limits: { repairMs: 8_000 },
     };
     expect((await played(file, 'reply-lost', 'charge.do#1')).broken).toEqual(['SAGA-DOUBLE.charge']);
+  });
+
+  test('if it is a statement after the charge that has failed', async () => {
+    const run = await played(shop('new-key backs-off', 0.1), 'request-lost', REMOVAL_OF_JOB);
+    expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);
+  });
+
+  test('if the job repeats one write until then', async () => {
+    const run = await played(shop('new-key reports', 0.1), 'kill-before', REMOVAL_OF_JOB);
+    expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);
   });
 
   test('if the worker computes until then', async () => {

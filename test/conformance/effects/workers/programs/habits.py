@@ -13,6 +13,8 @@ every POLL seconds. HABITS names what it does beside that:
   queues-early  a mistake: the job is queued before the order is committed, and a job without an order is dropped
   late-retry    a mistake: after an error the worker waits for four seconds, and charges under a new key
   labours       after an error the worker computes for eight seconds, with short pauses, as it may on a busy machine
+  backs-off     after an error of the database, the worker waits for more than a second, and connects anew
+  reports       for four seconds before it charges, the job writes its progress to a row
   slow-receipt  the worker writes a receipt five seconds after it has removed the job
 """
 import os
@@ -71,6 +73,13 @@ def labour():
         time.sleep(0.1)
 
 
+def report_progress():
+    progress = connect()
+    for _ in range(20):
+        progress.execute("update workers set seen = now()")
+        time.sleep(0.2)
+
+
 def repeat_in_thread(act):
     def repeat():
         while True:
@@ -101,6 +110,8 @@ def work():
                     db.execute("delete from jobs where id = %s", (order,))
                 continue
             db.execute("select id from orders where id = %s", (order,))
+            if "reports" in HABITS:
+                report_progress()
             while db.rowcount > 0 and not charge(order):
                 if "labours" in HABITS:
                     labour()
@@ -114,7 +125,15 @@ def work():
         time.sleep(float(os.environ["POLL"]))
 
 
+def work_with_backoff():
+    while True:
+        try:
+            work()
+        except psycopg2.Error:
+            time.sleep(1.2)
+
+
 if "work" in sys.argv:
-    work()
+    work_with_backoff() if "backs-off" in HABITS else work()
 else:
     ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
