@@ -32,7 +32,7 @@ import { awaitQuiet } from './quiet.ts';
 import { isInOutage, mayRetry, providerCallsOfWorker } from './retries.ts';
 import type { RunParts } from './run-parts.ts';
 import { awaitAsleep, LOOK_MS } from './sleeping-worker.ts';
-import { hasShownJob, isJobNeededNext, requestWithJobToCome } from './undescribed-jobs.ts';
+import { isJobNeededNext, requestThatPromisesJob, wasAwaitedInVain } from './undescribed-jobs.ts';
 import type { Workers } from './workers.ts';
 
 interface Host extends RunParts {
@@ -184,7 +184,7 @@ export class QueuedWork {
     });
     const request = this.awaitedRequest;
     this.awaitedRequest = undefined;
-    if (request?.effect && !hasShownJob(request, context.events)) this.awaitedInVain.add(request.effect);
+    if (request?.effect && wasAwaitedInVain(request, context)) this.awaitedInVain.add(request.effect);
   }
 
   /** One turn, by the interval that the run without faults has measured. */
@@ -347,7 +347,7 @@ export class QueuedWork {
   /** The run without faults must see the first job, or the later runs would know neither its calls nor the polls. */
   private awaitsUndescribedJob(history: History): boolean {
     if (isJobNeededNext(this.context, history)) return this.mayStillOweJob(history);
-    const request = this.isMeasuringWorker ? requestWithJobToCome(this.context, history) : undefined;
+    const request = this.isMeasuringWorker ? requestThatPromisesJob(this.context, history) : undefined;
     if (request === undefined || !this.mayStillOweJob(history)) return false;
     this.awaitedRequest = request;
     return true;

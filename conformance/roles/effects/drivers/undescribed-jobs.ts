@@ -3,7 +3,7 @@
  * for all the same. search/root.ts finds the *jobless* and the *awaited* actions that they use.
  */
 import { isQueued, latestRequestIn } from '../check/queued-jobs.ts';
-import { type CallEvent, callsIn, type Event } from '../history/events.ts';
+import { type CallEvent, callsIn } from '../history/events.ts';
 import { type History, hasSucceeded } from '../history/history.ts';
 import { firstJobCallIn, isJobCall } from '../history/jobs.ts';
 import type { RunParts } from './run-parts.ts';
@@ -14,20 +14,22 @@ export function isJobNeededNext({ action, awaitedActions }: RunParts, history: H
   return effect !== action?.name && awaitedActions.some((name) => name === effect);
 }
 
-/** Whether the worker has begun a job since this request. A call to a route that makes no effect, such as a mail, counts too. */
-export function hasShownJob(request: CallEvent, events: readonly Event[]): boolean {
-  const firstEvent = events.indexOf(request);
-  const hasCalledProvider = callsIn(events.slice(firstEvent)).some((call) => isJobCall(call) && !call.isStatement);
-  return hasCalledProvider || firstJobCallIn(events, firstEvent) !== undefined;
+/** The latest request, if its response has promised a job, and no earlier run has waited for that in vain. */
+export function requestThatPromisesJob({ joblessActions }: RunParts, history: History): CallEvent | undefined {
+  const request = isQueued(history) ? latestRequestIn(history) : undefined;
+  return joblessActions.some((name) => name === request?.effect) ? undefined : request;
 }
 
-/** The latest request of an action, if its response has promised a job that may still come. */
-export function requestWithJobToCome(context: RunParts, history: History): CallEvent | undefined {
-  const { action, joblessActions, events } = context;
-  const request = latestRequestIn(history);
-  if (action === undefined || request === undefined || !isQueued(history)) return undefined;
-  const isKnownToBeJobless = joblessActions.some((name) => name === request.effect);
-  return isKnownToBeJobless || hasShownJob(request, events) ? undefined : request;
+/**
+ * Whether the run loses nothing if it does not wait after this request. After the request under test, each call of the worker is
+ * a fault point. After an earlier one, a call that makes no effect, such as a mail or a ping, does not matter.
+ */
+export function wasAwaitedInVain(request: CallEvent, { action, events }: RunParts): boolean {
+  const firstEvent = events.indexOf(request);
+  const jobCalls = callsIn(events.slice(firstEvent)).filter(isJobCall);
+  const isUnderTest = action === undefined || request.effect === action.name;
+  if (isUnderTest) return jobCalls.length === 0;
+  return firstJobCallIn(events, firstEvent) === undefined && !jobCalls.some(({ isStatement }) => isStatement);
 }
 
 /** The action that has succeeded just before the first one that did not. */

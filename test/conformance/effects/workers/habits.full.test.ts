@@ -44,6 +44,19 @@ test('a script that waits for its job, and says done although that was declined,
   expect((await played(file, 'refused', 'charge.do#1')).broken).toEqual(['SAGA-SUCCESS.charge']);
 });
 
+describe('a job that the file does not describe gets faults', () => {
+  const JOB = 'insert into receipts values (?)';
+  const undescribed = (worker: string): EffectsFile => ({
+    ...shop('pings', 0, { worker, effects: {}, limits: { repairMs: 15_000 } }),
+    always: { 'one-receipt': { sql: 'select id from receipts offset 1' } },
+  });
+  const pointsOf = async (file: EffectsFile) => (await played(file)).points.map(({ id }) => id).join();
+
+  test.each(['pings', 'has-no-queue'])('if its worker %s', async (habit) => {
+    expect(await pointsOf(undescribed(`python3 -B late-receipt.py ${habit}`))).toContain(JOB);
+  });
+});
+
 describe('a heartbeat is no job', () => {
   test.each(['heartbeat', 'pings'])('so a slow worker with %s still overtakes the commit', async (habit) => {
     const file = shop(`queues-early ${habit}`, 4);
