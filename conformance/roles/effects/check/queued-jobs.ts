@@ -8,7 +8,7 @@ import { actionsBefore } from '../file/flows.ts';
 import { isRead, routeOf, type Spec } from '../file/spec.ts';
 import { stateOf } from '../history/counts.ts';
 import { type CallEvent, callsIn, isUnclear, PROGRAM, requestsFor } from '../history/events.ts';
-import { type History, type Operation, snapshotAt, wasRefused } from '../history/history.ts';
+import { type History, inOrderOfBeginning, type Operation, snapshotAt, wasRefused } from '../history/history.ts';
 import { hasWritten } from '../history/statements.ts';
 import { endOf, timeOf } from '../history/time.ts';
 import { touchesOneOf, wordsOfQuery } from '../history/writers.ts';
@@ -74,8 +74,7 @@ const requestsOf = ({ order, name, verb }: Operation, { events }: History): read
 const saysOnlyAccepted = (operation: Operation, history: History): boolean =>
   operation.wasPending === true || requestsOf(operation, history).some(({ status }) => status === ACCEPTED);
 
-const latestOperationIn = ({ operations }: History): Operation | undefined =>
-  operations.toSorted((a, b) => (a.began ?? 0) - (b.began ?? 0)).at(-1);
+const latestOperationIn = ({ operations }: History): Operation | undefined => inOrderOfBeginning(operations).at(-1);
 
 /** The last request of the operation that began last. */
 export function latestRequestIn(history: History): CallEvent | undefined {

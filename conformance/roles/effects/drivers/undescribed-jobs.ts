@@ -4,7 +4,7 @@
  */
 import { isQueued, latestRequestIn } from '../check/queued-jobs.ts';
 import { type CallEvent, callsIn } from '../history/events.ts';
-import { type History, hasSucceeded } from '../history/history.ts';
+import { type History, hasSucceeded, inOrderOfBeginning } from '../history/history.ts';
 import { firstJobCallIn, isJobCall } from '../history/jobs.ts';
 import type { RunParts } from './run-parts.ts';
 
@@ -34,9 +34,7 @@ export function wasAwaitedInVain(request: CallEvent, { action, events }: RunPart
 
 /** The action that has succeeded just before the first one that did not. */
 export function actionBeforeRefusal({ operations }: History): string | undefined {
-  const sent = operations
-    .filter(({ began }) => began !== undefined)
-    .toSorted((a, b) => (a.began ?? 0) - (b.began ?? 0));
+  const sent = inOrderOfBeginning(operations).filter(({ began }) => began !== undefined);
   const refusal = sent.findIndex((operation) => !hasSucceeded(operation));
   return refusal > 0 ? sent[refusal - 1]?.name : undefined;
 }

@@ -164,3 +164,7 @@ export function precedes(first: Operation, second: Operation): boolean {
   if (first.verb !== second.verb) return STAGE_OF_VERB[first.verb] < STAGE_OF_VERB[second.verb];
   return (first.ended ?? Infinity) <= (second.began ?? 0);
 }
+
+/** The operations in the order in which they began. Those that were never sent come first. */
+export const inOrderOfBeginning = (operations: readonly Operation[]): readonly Operation[] =>
+  operations.toSorted((a, b) => (a.began ?? 0) - (b.began ?? 0));

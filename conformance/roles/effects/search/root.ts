@@ -41,15 +41,16 @@ const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule =
 
 /**
  * The run of one action. If it has waited for a job that never came, it is made again without that wait, in which holds may have
- * expired, and which would be taken for the interval of the polls. If an action is refused, it may only have come too late or too
- * early for a job.
+ * expired, and which would be taken for the interval of the polls. A violation is kept, since a real client may wait as long. But
+ * if an action is refused, it may only have come too late or too early for a job.
  */
 async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const run = await play(part);
   if (run === undefined) return undefined;
   const { joblessActions = [] } = run;
   const hasWaitedInVain = joblessActions.some((name) => !part.joblessActions?.includes(name));
-  if (hasWaitedInVain) return playAction({ ...part, joblessActions }, spec, play);
+  const hasViolation = run.broken.length > 0 && !run.hasHung && !doesNotWork(run);
+  if (hasWaitedInVain && !hasViolation) return playAction({ ...part, joblessActions }, spec, play);
   if (!doesNotWork(run)) return run;
   return (await playBeforeJob(part, spec, play)) ?? playAfterJob(part, run, play);
 }
@@ -79,7 +80,7 @@ async function playAfterJob(part: Part, refused: Run, play: Play): Promise<Run> 
   const isRefusedAgain = run?.actionBeforeRefusal === name;
   if (run === undefined || isRefusedAgain) return refused;
   const furthest = doesNotWork(run) ? await playAfterJob(part, run, play) : run;
-  const warning = `the file does not say what the job of ${name} makes, so each run waits at least limits.repairMs for it. Without that wait, a later action was refused`;
+  const warning = `an action was refused right after ${name} but works later, so each run waits there for at least limits.repairMs. If the action needs a job, say in the file what the job of ${name} makes, which saves that wait`;
   return { ...furthest, warnings: [...furthest.warnings, warning] };
 }
 

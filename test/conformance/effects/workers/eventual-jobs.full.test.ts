@@ -10,6 +10,7 @@ const { tested } = tester();
 const ORDER = { call: 'POST /order/{order}', pending: { status: 202 } };
 const SHIP = { call: 'POST /ship/{order}', after: 'order' };
 const PICKED_ONCE = { sql: 'select id from picks group by id having count(*) > 1' };
+const NO_STRAY_PICK = { 'no-stray-pick': { sql: 'select id from picks where id not in (select id from orders)' } };
 
 const stock = (STYLE: 'right' | 'wrong', actions: NonNullable<EffectsFile['actions']>): EffectsFile => ({
   ...HEAD,
@@ -67,14 +68,13 @@ describe('if no invariant looks for the job', () => {
   test('the next action waits until a slow job has ended, and a warning names that wait', async () => {
     const file = stock('right', { order: ORDER, ship: SHIP });
     const run = await played({ ...file, always, env: { STYLE: 'right', POLL: '1', PICK: '5' } });
-    expect(run.warnings.join()).toContain('does not say what the job of order makes');
+    expect(run.warnings.join()).toContain('say in the file what the job of order makes');
   });
 
   test('each job of a chain is waited for, even behind the status 200', async () => {
     const again = { call: 'POST /pick-again/{order}', after: 'order' };
     const file = stock('right', { order: ORDER, again, ship: { ...SHIP, after: 'again' } });
-    const strayPicks = { sql: 'select id from picks where id not in (select id from orders)' };
-    const run = await played({ ...file, always: { 'no-stray-pick': strayPicks } });
+    const run = await played({ ...file, always: NO_STRAY_PICK });
     expect(run.awaitedActions).toEqual(['again']);
   });
 
@@ -90,5 +90,13 @@ describe('if no invariant looks for the job', () => {
     const { pollMs } = await played({ ...file, always });
     expect(pollMs).toBeGreaterThan(25_000);
     expect(pollMs).toBeLessThan(45_000);
+  });
+
+  test('a violation is reported even if it shows only after the wait for a job that never came', async () => {
+    const reserve = { call: 'POST /reserve/{order}' };
+    const file = stock('right', { reserve, collect: { call: 'POST /collect/{order}', after: 'reserve' } });
+    const { result, text } = await tested({ ...file, always: NO_STRAY_PICK }, { only: 'repeat', depth: 1 });
+    expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.no-stray-pick']);
+    expect(text).toMatch(/without faults|no fault/);
   });
 });

@@ -5,6 +5,8 @@ new state are two transactions.
 
 An order that was picked can be queued again for another pick, and that request responds with 200. A sign-up responds with 202, and
 leaves nothing to do. A cancel always succeeds, and takes back the pick if there is one.
+
+A reservation also responds with 202 and has no job. It lasts five seconds, and collecting it later wrongly picks an item without an order.
 """
 import os
 import sys
@@ -16,6 +18,7 @@ import psycopg2
 connection = psycopg2.connect(os.environ["DATABASE_URL"])
 connection.autocommit = True
 db = connection.cursor()
+reserved_until = {}
 
 
 def queue(order):
@@ -40,10 +43,30 @@ def ship(order):
     return 200 if db.rowcount > 0 else 400
 
 
+def reserve(order):
+    reserved_until[order] = time.time() + 5
+    return 202
+
+
+def collect(order):
+    if time.time() < reserved_until[order]:
+        db.execute("insert into orders values (%s, 'picked')", (order,))
+    db.execute("insert into picks values (%s)", (order,))
+    return 200
+
+
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         _, action, order = self.path.split("/")
-        handlers = {"order": queue, "pick-again": pick_again, "cancel": cancel, "ship": ship, "sign-up": lambda _: 202}
+        handlers = {
+            "order": queue,
+            "pick-again": pick_again,
+            "cancel": cancel,
+            "ship": ship,
+            "sign-up": lambda _: 202,
+            "reserve": reserve,
+            "collect": collect,
+        }
         self.send_response(handlers[action](order))
         self.end_headers()
 
