@@ -22,14 +22,15 @@ export function requestThatPromisesJob({ joblessActions }: RunParts, history: Hi
 
 /**
  * Whether the run loses nothing if it does not wait after this request. After the request under test, each call of the worker is
- * a fault point. After an earlier one, a call that makes no effect, such as a mail or a ping, does not matter.
+ * a fault point. After an earlier one, a call that makes no effect, such as a mail, a ping or a heartbeat, does not matter.
  */
-export function wasAwaitedInVain(request: CallEvent, { action, events }: RunParts): boolean {
+export function wasAwaitedInVain(request: CallEvent, { action, events, polls }: RunParts): boolean {
   const firstEvent = events.indexOf(request);
   const jobCalls = callsIn(events.slice(firstEvent)).filter(isJobCall);
   const isUnderTest = action === undefined || request.effect === action.name;
   if (isUnderTest) return jobCalls.length === 0;
-  return firstJobCallIn(events, firstEvent) === undefined && !jobCalls.some(({ isStatement }) => isStatement);
+  const hasStatementOfJob = jobCalls.some((call) => call.isStatement && !polls.isPoll(call));
+  return firstJobCallIn(events, firstEvent) === undefined && !hasStatementOfJob;
 }
 
 /** The action that has succeeded just before the first one that did not. */

@@ -4,6 +4,7 @@
  */
 import { pooled } from '../../../search/pooled.ts';
 import { type Point, shapeOf } from '../../../search/tree.ts';
+import { parseCaseId, type RuleId } from '../check/rules/index.ts';
 import { concurrentRequestsFor, needsPreparation } from '../drivers/concurrent-requests.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
 import { missedIn } from '../file/lookups.ts';
@@ -39,18 +40,27 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
 
 const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
 
+/** An action that comes too late is refused. If its job refuses it, the action is acknowledged, but its effects are missing. */
+const RULES_OF_LATE_ACTION: readonly RuleId[] = ['EFFECT-WORKS', 'SAGA-SUCCESS', 'EFFECT-ACK', 'EFFECT-ALL-OR-NONE'];
+
+const mayFollowFromWait = ({ broken, alsoBroken, hasHung }: Run): boolean =>
+  hasHung || [...broken, ...alsoBroken].some((id) => RULES_OF_LATE_ACTION.includes(parseCaseId(id).rule));
+
 /**
  * The run of one action. If it has waited for a job that never came, it is made again without that wait, in which holds may have
- * expired, and which would be taken for the interval of the polls. A violation is kept, since a real client may wait as long. But
- * if an action is refused, it may only have come too late or too early for a job.
+ * expired, and which would be taken for the interval of the polls. But a real client may wait as long, so a violation that the
+ * wait does not excuse is kept. If an action is refused, it may only have come too late or too early for a job.
  */
 async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const run = await play(part);
   if (run === undefined) return undefined;
   const { joblessActions = [] } = run;
-  const hasWaitedInVain = joblessActions.some((name) => !part.joblessActions?.includes(name));
-  const hasViolation = run.broken.length > 0 && !run.hasHung && !doesNotWork(run);
-  if (hasWaitedInVain && !hasViolation) return playAction({ ...part, joblessActions }, spec, play);
+  const awaitedInVain = joblessActions.find((name) => !part.joblessActions?.includes(name));
+  if (awaitedInVain !== undefined) {
+    if (run.broken.length === 0 || mayFollowFromWait(run)) return playAction({ ...part, joblessActions }, spec, play);
+    const warning = `the harness waited after ${awaitedInVain} for a job that never came. The violation may show only if the client is as slow`;
+    return { ...run, warnings: [...run.warnings, warning] };
+  }
   if (!doesNotWork(run)) return run;
   return (await playBeforeJob(part, spec, play)) ?? playAfterJob(part, run, play);
 }

@@ -9,6 +9,14 @@ const { tested } = tester();
 
 const ORDER = { call: 'POST /order/{order}', pending: { status: 202 } };
 const SHIP = { call: 'POST /ship/{order}', after: 'order' };
+const RESERVE = { call: 'POST /reserve/{order}' };
+const COLLECT = { call: 'POST /collect/{order}', after: 'reserve' };
+const TABLES = [
+  'create table orders(id text primary key, state text)',
+  'create table picks(id text)',
+  'create table reservations(id text)',
+  'create table workers as select now() as seen',
+];
 const PICKED_ONCE = { sql: 'select id from picks group by id having count(*) > 1' };
 const NO_STRAY_PICK = { 'no-stray-pick': { sql: 'select id from picks where id not in (select id from orders)' } };
 
@@ -23,7 +31,7 @@ const stock = (STYLE: 'right' | 'wrong', actions: NonNullable<EffectsFile['actio
   database: {
     kind: 'postgres',
     env: 'DATABASE_URL',
-    setup: "psql {database.url} -c 'create table orders(id text primary key, state text); create table picks(id text)'",
+    setup: `psql {database.url} -c '${TABLES.join('; ')}'`,
   },
   effects: {},
   actions,
@@ -93,10 +101,22 @@ describe('if no invariant looks for the job', () => {
   });
 
   test('a violation is reported even if it shows only after the wait for a job that never came', async () => {
-    const reserve = { call: 'POST /reserve/{order}' };
-    const file = stock('right', { reserve, collect: { call: 'POST /collect/{order}', after: 'reserve' } });
+    const file = stock('wrong', { reserve: RESERVE, collect: COLLECT });
     const { result, text } = await tested({ ...file, always: NO_STRAY_PICK }, { only: 'repeat', depth: 1 });
     expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.no-stray-pick']);
-    expect(text).toMatch(/without faults|no fault/);
+    expect(text).toContain('the harness waited after reserve for a job that never came');
+  });
+
+  test('an effect that is missing only after that wait is no violation', async () => {
+    const file = stock('right', { reserve: RESERVE, order: { ...ORDER, after: 'reserve', makes: 'label' } });
+    const services = { carrier: { env: 'CARRIER_URL' } };
+    const run = await played({ ...file, always, services, effects: { label: { at: 'carrier', do: 'POST /labels' } } });
+    expect(run.joblessActions).toContain('reserve');
+  });
+
+  test('a heartbeat is not taken for the job of an earlier 202', async () => {
+    const file = stock('right', { reserve: RESERVE, collect: COLLECT });
+    const run = await played({ ...file, always, env: { STYLE: 'right', POLL: '2', BEAT: '1' } });
+    expect(run.joblessActions).toContain('reserve');
   });
 });

@@ -6,11 +6,14 @@ new state are two transactions.
 An order that was picked can be queued again for another pick, and that request responds with 200. A sign-up responds with 202, and
 leaves nothing to do. A cancel always succeeds, and takes back the pick if there is one.
 
-A reservation also responds with 202 and has no job. It lasts five seconds, and collecting it later wrongly picks an item without an order.
+A reservation also responds with 202 and has no job. It lasts five seconds. A later order is accepted but never picked. A later
+collection is refused, or with STYLE=wrong picks an item without an order. With BEAT, the worker stamps a row at each poll.
+With CARRIER_URL, it buys a label for each pick.
 """
 import os
 import sys
 import time
+import urllib.request
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import psycopg2
@@ -21,8 +24,13 @@ db = connection.cursor()
 reserved_until = {}
 
 
+def has_lapsed(order):
+    return order in reserved_until and time.time() > reserved_until[order]
+
+
 def queue(order):
-    db.execute("insert into orders values (%s, 'queued') on conflict do nothing", (order,))
+    state = "lapsed" if has_lapsed(order) else "queued"
+    db.execute("insert into orders values (%s, %s) on conflict do nothing", (order, state))
     return 202
 
 
@@ -44,13 +52,16 @@ def ship(order):
 
 
 def reserve(order):
+    db.execute("insert into reservations values (%s)", (order,))
     reserved_until[order] = time.time() + 5
     return 202
 
 
 def collect(order):
-    if time.time() < reserved_until[order]:
+    if not has_lapsed(order):
         db.execute("insert into orders values (%s, 'picked')", (order,))
+    elif os.environ["STYLE"] == "right":
+        return 410
     db.execute("insert into picks values (%s)", (order,))
     return 200
 
@@ -82,11 +93,15 @@ def pick(order):
 
 def work():
     while True:
+        if "BEAT" in os.environ:
+            db.execute("update workers set seen = now()")
         db.execute("select id from orders where state = 'queued'")
         for (order,) in db.fetchall():
             if "PICK" in os.environ:
                 db.execute("select state from orders where id = %s", (order,))
                 time.sleep(float(os.environ["PICK"]))
+            if "CARRIER_URL" in os.environ:
+                urllib.request.urlopen(os.environ["CARRIER_URL"] + "/labels", b"{}").read()
             pick(order)
         time.sleep(float(os.environ.get("POLL", 30)))
 
