@@ -4,7 +4,6 @@
  */
 import { pooled } from '../../../search/pooled.ts';
 import { type Point, shapeOf } from '../../../search/tree.ts';
-import { parseCaseId, type RuleId } from '../check/rules/index.ts';
 import { concurrentRequestsFor, needsPreparation } from '../drivers/concurrent-requests.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
 import { missedIn } from '../file/lookups.ts';
@@ -40,16 +39,10 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
 
 const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
 
-/** An action that comes too late is refused. If its job refuses it, the action is acknowledged, but its effects are missing. */
-const RULES_OF_LATE_ACTION: readonly RuleId[] = ['EFFECT-WORKS', 'SAGA-SUCCESS', 'EFFECT-ACK', 'EFFECT-ALL-OR-NONE'];
-
-const mayFollowFromWait = ({ broken, alsoBroken, hasHung }: Run): boolean =>
-  hasHung || [...broken, ...alsoBroken].some((id) => RULES_OF_LATE_ACTION.includes(parseCaseId(id).rule));
-
 /**
  * The run of one action. If it has waited for a job that never came, it is made again without that wait, in which holds may have
- * expired, and which would be taken for the interval of the polls. But a real client may wait as long, so a violation that the
- * wait does not excuse is kept. If an action is refused, it may only have come too late or too early for a job.
+ * expired, and which would be taken for the interval of the polls. If an action is refused, it may only have come too late or too
+ * early for a job.
  */
 async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const run = await play(part);
@@ -57,12 +50,22 @@ async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | und
   const { joblessActions = [] } = run;
   const awaitedInVain = joblessActions.find((name) => !part.joblessActions?.includes(name));
   if (awaitedInVain !== undefined) {
-    if (run.broken.length === 0 || mayFollowFromWait(run)) return playAction({ ...part, joblessActions }, spec, play);
-    const warning = `the harness waited after ${awaitedInVain} for a job that never came. The violation may show only if the client is as slow`;
-    return { ...run, warnings: [...run.warnings, warning] };
+    const promptRun = await playAction({ ...part, joblessActions }, spec, play);
+    return promptRun && withLateViolations(promptRun, run, awaitedInVain);
   }
   if (!doesNotWork(run)) return run;
   return (await playBeforeJob(part, spec, play)) ?? playAfterJob(part, run, play);
+}
+
+/**
+ * A violation that shows only after the wait is a warning. A real client may wait as long. But the checker cannot tell a fault of the
+ * program from a job that rightly refuses a late action, such as a cancel after its deadline.
+ */
+function withLateViolations(promptRun: Run, lateRun: Run, awaited: string): Run {
+  const lateCases = lateRun.broken.filter((id) => !promptRun.broken.includes(id));
+  if (lateCases.length === 0 || doesNotWork(lateRun)) return promptRun;
+  const warning = `check what the program does for a slow client. A late action may rightly have no effect, so it is not counted that ${lateCases.join(', ')} failed in a run that waited after ${awaited} for a job that never came`;
+  return { ...promptRun, warnings: [...promptRun.warnings, warning] };
 }
 
 /**
@@ -90,7 +93,7 @@ async function playAfterJob(part: Part, refused: Run, play: Play): Promise<Run> 
   const isRefusedAgain = run?.actionBeforeRefusal === name;
   if (run === undefined || isRefusedAgain) return refused;
   const furthest = doesNotWork(run) ? await playAfterJob(part, run, play) : run;
-  const warning = `an action was refused right after ${name} but works later, so each run waits there for at least limits.repairMs. If the action needs a job, say in the file what the job of ${name} makes, which saves that wait`;
+  const warning = `say in the file what the job of ${name} makes, if it has one. Each run now waits at least limits.repairMs after ${name}, since a later action was refused without that wait`;
   return { ...furthest, warnings: [...furthest.warnings, warning] };
 }
 

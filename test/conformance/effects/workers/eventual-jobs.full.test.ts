@@ -100,11 +100,10 @@ describe('if no invariant looks for the job', () => {
     expect(pollMs).toBeLessThan(45_000);
   });
 
-  test('a violation is reported even if it shows only after the wait for a job that never came', async () => {
+  test('a violation that shows only after the wait for a job that never came is a warning', async () => {
     const file = stock('wrong', { reserve: RESERVE, collect: COLLECT });
-    const { result, text } = await tested({ ...file, always: NO_STRAY_PICK }, { only: 'repeat', depth: 1 });
-    expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.no-stray-pick']);
-    expect(text).toContain('the harness waited after reserve for a job that never came');
+    const { warnings } = await played({ ...file, always: NO_STRAY_PICK });
+    expect(warnings.join()).toContain('EFFECT-INVARIANT.no-stray-pick failed in a run that waited after reserve');
   });
 
   test('an effect that is missing only after that wait is no violation', async () => {
