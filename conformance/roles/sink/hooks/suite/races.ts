@@ -13,8 +13,8 @@ type Write = 'reserve' | 'post' | 'release';
 const readyFor = async (trial: HooksTrial, hook: Write, beside?: object) =>
   hook === 'reserve' ? trial.order(beside) : held(trial, beside);
 
-/** Pauses that divide the time which the hook takes. The first call of a process is slower, so the faster of two counts. */
-async function momentsOf(trial: HooksTrial, hook: Write, count: number): Promise<readonly number[]> {
+/** The time that the hook takes, in milliseconds. The first call of a process is slower, so the faster of two counts. */
+async function durationOf(trial: HooksTrial, hook: Write): Promise<number> {
   let ms = Number.POSITIVE_INFINITY;
   for (const order of [await readyFor(trial, hook), await readyFor(trial, hook)]) {
     const began = preciseTime();
@@ -22,13 +22,17 @@ async function momentsOf(trial: HooksTrial, hook: Write, count: number): Promise
     ms = Math.min(ms, preciseTime() - began);
     await ended(trial, order, hook === 'post' ? hook : 'release');
   }
-  return Array.from({ length: count }, (_, index) => Math.floor((ms * index) / count));
+  return ms;
 }
+
+/** Pauses that divide a span of time evenly. The first is 0. */
+const momentsIn = (ms: number, count: number): readonly number[] =>
+  Array.from({ length: count }, (_, index) => Math.floor((ms * index) / count));
 
 /** A provider can hold the first call up. Without one, the second call comes at many moments. */
 async function meetingsOf(trial: HooksTrial, hook: Write): Promise<readonly (readonly [ms: number, plan?: Plan])[]> {
   if (trial.callsProvider) return [[0], [0], [40, SLOW], [40, SLOW_REPLY]];
-  return [0, 0, 0, ...(await momentsOf(trial, hook, 8))].map((ms) => [ms]);
+  return [0, 0, 0, ...momentsIn(await durationOf(trial, hook), 8)].map((ms) => [ms]);
 }
 
 /** The requests of two calls for one key look alike, so only what they leave behind is judged. */
@@ -68,19 +72,38 @@ export async function lookUpMeetsPost(trial: HooksTrial): Promise<void> {
   }
 }
 
-/** So many calls begin one after the other, so that a kill finds each at another step, also if it comes a little late. */
-const CROWD = 8;
+interface Kill {
+  /** So many calls begin one after the other, so that the kill finds each at another step. */
+  readonly calls: number;
+  /** The kill comes when the first call has had this share of its usual time. Without it, it comes with the first answer. */
+  readonly share?: number;
+}
+
+/**
+ * A program that takes one call at a time shows only one step to each kill, so there are further kills with few calls.
+ * The calls must not add up to more than 24: each uses up an order, and a vendor's stock or funds may cover no more.
+ */
+const KILLS: readonly Kill[] = [
+  { calls: 7 },
+  { calls: 6, share: 0.45 },
+  { calls: 7, share: 0.9 },
+  { calls: 1, share: 0.25 },
+  { calls: 1, share: 0.65 },
+  { calls: 2, share: 1.3 },
+];
 
 export async function killAtWork(trial: HooksTrial): Promise<void> {
   for (const hook of trial.canReserve ? (['post', 'reserve', 'release'] as const) : (['post'] as const)) {
-    const moments = await momentsOf(trial, hook, CROWD);
-    for (const pace of [0, 0.5, 1]) {
+    const duration = await durationOf(trial, hook);
+    for (const { calls, share } of KILLS) {
       const orders = [await readyFor(trial, hook)];
-      while (orders.length < CROWD) orders.push(await readyFor(trial, hook, {}));
-      const begun = orders.map((_, index) => sleep(pace * (moments[index] ?? 0)));
+      while (orders.length < calls) orders.push(await readyFor(trial, hook, {}));
+      const killAfterMs = duration * (share ?? 0);
+      const begun = momentsIn(killAfterMs, calls).map((ms) => sleep(ms));
+      const due = sleep(killAfterMs + 1);
       const open = orders.map(async (order, index) => Promise.resolve(begun[index]).then(() => trial.ask(hook, order)));
       await Promise.all(begun);
-      await (pace === 0 ? Promise.race(open) : sleep(1));
+      await (share === undefined ? Promise.race(open) : due);
       await trial.kill();
       await trial.start();
       for (const { order, outcome } of await Promise.all(open)) {
