@@ -64,7 +64,11 @@ async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | und
 function withLateViolations(promptRun: Run, lateRun: Run, awaited: string): Run {
   const lateCases = lateRun.broken.filter((id) => !promptRun.broken.includes(id));
   if (lateCases.length === 0 || doesNotWork(lateRun)) return promptRun;
-  const warning = `check what the program does for a slow client. A late action may rightly have no effect, so it is not counted that ${lateCases.join(', ')} failed in a run that waited after ${awaited} for a job that never came`;
+  const warning = [
+    `${lateCases.join(', ')} failed in a run that waited after ${awaited} for a job that never came.`,
+    'The result does not count this, since a late action may rightly have no effect.',
+    'Check what the program does when a client is slow',
+  ].join(' ');
   return { ...promptRun, warnings: [...promptRun.warnings, warning] };
 }
 
