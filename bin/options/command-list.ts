@@ -20,7 +20,7 @@ const [TEST, DRAFT, GATE, FAILURE] = TASKS;
 
 /** The first sentence of the help, of the README and of the package's description. */
 export const PURPOSE =
-  'Finds the faults under which a transaction across services takes effect twice or only in part, for those who build such services or design their protocols.';
+  'A test harness that finds the crashes, timeouts and races under which a transaction across services takes effect twice or only in part, for those who build such services or design their protocols.';
 
 /** The table at the top of the help. test/readme.test.ts checks that the table in docs/README.md has these commands and no others. */
 export const WHICH_COMMAND: readonly (readonly [has: string, ...commands: string[]])[] = [
