@@ -149,8 +149,8 @@ export const CALL_FAULTS = {
   /** The call has no effect, and gets 503. */
   'error-before': { effect: 'never', reply: 503, atReads, text: 'the reply was 503' },
   /**
-   * The call has no effect, and gets 429 with `Retry-After: 1`. For a retry that says nothing about the try before it,
-   * which programs get wrong.
+   * The call has no effect, and gets 429 with `Retry-After: 1`. If the call is a retry, the 429 does not show that
+   * the earlier try had no effect, although programs often assume so.
    */
   throttled: { effect: 'never', reply: 429, atReads, inPairs: 'at a retry', text: 'the reply was 429' },
   /** The call takes effect, and the reply comes after 2 s. */

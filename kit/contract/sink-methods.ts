@@ -72,7 +72,7 @@ const decided = object({
 /** What the harness asks a sink. */
 export const SINK_METHODS = {
   /**
-   * Choose one of the request's `protocolVersions`. Respond with `protocolVersion`,
+   * The request also has `protocolVersions`, the list of versions on offer. Respond with one of them as `protocolVersion`, and with
    * `sink: {name, version}`, `capabilities`, and a `sinkId` that is always the same
    * (CEF-DIG-12). `log` and `world` may each have a `url`.
    */
@@ -134,7 +134,10 @@ export const SINK_METHODS = {
     params: object(presented),
     result: decided.extend({ decision: z.enum(['EFFECTUATED', 'REJECTED']) }),
   },
-  /** Respond with `state` and `reasonCode`, for the handle that promised last, or for a later one that was refused. */
+  /**
+   * Respond with the `state` and `reasonCode` of the handle that promised last. If a later handle was refused, you may
+   * report on that one instead.
+   */
   'sink.status': {
     params: object({ compositeId: nameSchema, childId: nameSchema, handleId: idSchema.optional() }),
     result: object({ state: z.enum(CHILD_STATES), reasonCode: code.optional(), handleId: idSchema.optional() }),
@@ -150,8 +153,8 @@ export const SINK_METHODS = {
     result: object({ reservations: z.array(object({ compositeId: nameSchema, childId: nameSchema })) }),
   },
   /**
-   * The request has a `handleId`. Outside the test suite it may instead have a `generation`, which from then on is the
-   * only valid one. Respond with `{}` once that is durable (CEF-PRE-11). It ends no promise (CEF-PRE-10).
+   * The request has either a `handleId` or a `generation`, which from then on is the only valid one. The test suite sends
+   * only the first. Respond with `{}` once that is durable (CEF-PRE-11). It ends no promise (CEF-PRE-10).
    */
   'sink.revoke': {
     params: object({ handleId: idSchema.optional(), generation: z.int().min(0).optional() }),

@@ -15,7 +15,7 @@ const ROWS: Readonly<Record<keyof typeof ALL, string>> = {
   failureBytes: 'a failure file',
   draftBytes: 'a draft',
   traceLineBytes: 'a line of a trace',
-  gzipRatio: 'times its own size',
+  gzipRatio: 'the compression ratio',
   recordLineBytes: 'a line of a record',
   savedRecordBytes: 'a record that was saved',
   nesting: 'levels of nesting',
