@@ -45,8 +45,9 @@ const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule =
  * early for a job.
  */
 async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
-  const run = await play(part);
-  if (run === undefined) return undefined;
+  const played = await play(part);
+  if (played === undefined) return undefined;
+  const run = keepingWaitForUnseenJob(played, part);
   const { joblessActions = [] } = run;
   const awaitedInVain = joblessActions.find((name) => !part.joblessActions?.includes(name));
   if (awaitedInVain !== undefined) {
@@ -58,6 +59,16 @@ async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | und
 }
 
 /**
+ * A job may make no call that the harness sees, as one on SQLite does, and show itself only by breaking an invariant. The wait after
+ * the action under test makes no request late, so it does not excuse that.
+ */
+function keepingWaitForUnseenJob(run: Run, { action }: Part): Run {
+  const hasBrokenInvariant = run.harms.some(({ rule }) => rule === 'EFFECT-INVARIANT');
+  if (!hasBrokenInvariant) return run;
+  return { ...run, joblessActions: run.joblessActions?.filter((name) => name !== action?.name) };
+}
+
+/**
  * A violation that shows only after the wait is a warning. A real client may wait as long. But the checker cannot tell a fault of the
  * program from a job that rightly refuses a late action, such as a cancel after its deadline.
  */
@@ -65,7 +76,7 @@ function withLateViolations(promptRun: Run, lateRun: Run, awaited: string): Run 
   const lateCases = lateRun.broken.filter((id) => !promptRun.broken.includes(id));
   if (lateCases.length === 0 || doesNotWork(lateRun)) return promptRun;
   const warning = [
-    `${lateCases.join(', ')} failed in a run that waited after ${awaited} for a job that never came.`,
+    `${lateCases.join(', ')} failed in a run that waited after ${awaited} for a job that the harness never saw.`,
     'The result does not count this, since a late action may rightly have no effect.',
     'Check what the program does when a client is slow',
   ].join(' ');

@@ -119,3 +119,33 @@ describe('if no invariant looks for the job', () => {
     expect(run.joblessActions).toContain('reserve');
   });
 });
+
+describe('a job that makes no call that the harness sees', () => {
+  const signUp = { call: 'POST /sign-up/{order}' };
+  const onSqlite = (PICKS: string, actions: NonNullable<EffectsFile['actions']>): EffectsFile => ({
+    ...HEAD,
+    version: 2,
+    cwd: PROGRAMS,
+    env: { PICKS, DB: '{dir}/shop.db' },
+    serve: { run: 'python3 -B unseen-job.py', port: 'env:PORT' },
+    worker: 'python3 -B unseen-job.py work',
+    limits: { repairMs: 7_000 },
+    effects: {},
+    actions,
+    always: { 'picked-once': { run: 'python3 -B unseen-job.py doubles' } },
+  });
+
+  test.each([
+    ['alone', { order: ORDER }],
+    ['after a 202 without a job', { 'sign-up': signUp, order: { ...ORDER, after: 'sign-up' } }],
+  ])('fails without faults if it breaks an invariant, %s', async (_, actions) => {
+    const { result, text } = await tested(onSqlite('2', actions), { only: 'repeat', depth: 1 });
+    expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.picked-once']);
+    expect(text).toMatch(/Faults +no fault/);
+  });
+
+  test('passes if it keeps the invariant', async () => {
+    const { exitCode, text } = await tested(onSqlite('1', { order: ORDER }), { only: 'repeat', depth: 1 });
+    expect(exitCode, text).toBe(0);
+  });
+});
