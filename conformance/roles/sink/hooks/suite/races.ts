@@ -98,15 +98,18 @@ export async function killAtWork(trial: HooksTrial): Promise<void> {
     for (const { calls, share } of KILLS) {
       const orders = [await readyFor(trial, hook)];
       while (orders.length < calls) orders.push(await readyFor(trial, hook, {}));
-      const killAfterMs = duration * (share ?? 0);
-      const begun = momentsIn(killAfterMs, calls).map((ms) => sleep(ms));
-      const due = sleep(killAfterMs + 1);
+      const spanMs = duration * (share ?? 0);
+      const begun = momentsIn(spanMs, calls).map((ms) => sleep(ms));
       const open = orders.map(async (order, index) => Promise.resolve(begun[index]).then(() => trial.ask(hook, order)));
+      const answers = Promise.all(open);
+      /** A start that fails also fails the calls that wait for it, before they are awaited below. */
+      answers.catch(() => {});
       await Promise.all(begun);
-      await (share === undefined ? Promise.race(open) : due);
+      /** The last pause counts from here, or a busy harness would kill before it has sent the calls. */
+      await (share === undefined ? Promise.race(open) : sleep(Math.max(1, spanMs / calls)));
       await trial.kill();
       await trial.start();
-      for (const { order, outcome } of await Promise.all(open)) {
+      for (const { order, outcome } of await answers) {
         /** Of a call that had ended, the cases with restarts say more. */
         if (outcome === 'unknown') trial.suspect = { hook, code: 'hooks/half-done' };
         await trial.finish(hook, order);
