@@ -315,7 +315,9 @@ export const effectsFileSchema = z.strictObject({
         .min(1)
         .max(20)
         .optional()
-        .describe('How often a command without an outcome is run again. The default is 3.'),
+        .describe(
+          'How often a command without an outcome is run again, and a crashed worker is restarted. The default is 3.',
+        ),
       calls: z
         .int()
         .min(1)
@@ -350,7 +352,9 @@ export const effectsFileSchema = z.strictObject({
         .int()
         .min(1_000)
         .optional()
-        .describe('Under `clock`, the longest time for which a call is held. The default is 23 hours.'),
+        .describe(
+          'Under `clock`, the longest time for which a call is held. The default is 23 hours, or the whole of `clock` if a service sets `expires.key`.',
+        ),
       rivalMs: z
         .int()
         .min(1)
