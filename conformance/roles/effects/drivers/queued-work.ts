@@ -6,8 +6,8 @@
  * it has done what was promised (`finish`). docs/workers.md gives their lengths. Three terms are used here:
  * - The worker's *routine* is what it sends without a job, such as polls and heartbeats.
  * - A *turn* is the time in which a worker that polls has surely looked at its queue. It is 0 for one that the queue wakes.
- * - *Progress* is a fault, a change at a provider, a request, the first retry after a fault that gets a clear response, or
- *   the end of a race. `finish` counts its time from the latest one.
+ * - *Progress* is a fault, a change at a provider, a request, the first retry after a fault that gets a clear response,
+ *   the end of a race, or the first sign of an unseen job. `finish` counts its time from the latest one.
  */
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { check, mayResolveLater, type Violation } from '../check/check.ts';
@@ -71,6 +71,8 @@ export class QueuedWork {
   private progress = { count: -1, at: 0, gapMs: 0 };
   /** The request for whose undescribed job `finish` is waiting. */
   private awaitedRequest: CallEvent | undefined;
+  /** The awaited requests after which an invariant has turned false without any call of the worker. */
+  private readonly requestsWithUnseenJob = new Set<CallEvent>();
 
   constructor(context: Host) {
     this.context = context;
@@ -295,7 +297,8 @@ export class QueuedWork {
 
   private get progressCount(): number {
     const { events } = this.context;
-    return events.filter(isProgress).length + clearedUpFaultsIn(providerCallsOfWorker(events)) + this.holds.ended;
+    const inEvents = events.filter(isProgress).length + clearedUpFaultsIn(providerCallsOfWorker(events));
+    return inEvents + this.holds.ended + this.requestsWithUnseenJob.size;
   }
 
   private get hasUnnotedProgress(): boolean {
@@ -335,13 +338,20 @@ export class QueuedWork {
       /** A program that fails even without faults has promised nothing to wait for. */
       const hasFailedOutright = all.some(({ rule }) => rule === 'EFFECT-WORKS');
       if (hasFailedOutright) return false;
-      const isWorkMissing = all.some((each) => mayBeUnfinished(each) && !this.waitsForTime(each, history));
-      return isWorkMissing || this.awaitsUndescribedJob(history);
+      const unfinished = all.filter((each) => mayBeUnfinished(each) && !this.waitsForTime(each, history));
+      this.noteUnseenJob(unfinished);
+      return unfinished.length > 0 || this.awaitsUndescribedJob(history);
     } catch (error) {
       /** A query may fail until the job has made what it reads, such as a table. */
       if (error instanceof CouldNotRun) return this.context.now() - this.progress.at < spec.limits.repairMs;
       throw error;
     }
+  }
+
+  /** An invariant that turns false in the wait for a job may show that the job is half done. The job then gets its whole time from there. */
+  private noteUnseenJob(violations: readonly Violation[]): void {
+    if (this.awaitedRequest === undefined || !this.isMeasuringWorker) return;
+    if (violations.some(({ rule }) => rule === 'EFFECT-INVARIANT')) this.requestsWithUnseenJob.add(this.awaitedRequest);
   }
 
   /** The run without faults must see the first job, or the later runs would know neither its calls nor the polls. */

@@ -144,6 +144,12 @@ describe('a job that makes no call that the harness sees', () => {
     expect(text).toMatch(/Faults +no fault/);
   });
 
+  test('gets its whole time from when it breaks an invariant halfway', async () => {
+    const file = onSqlite('2', { order: ORDER });
+    const run = await played({ ...file, env: { ...file.env, TIDY: '5.5' } });
+    expect(run.warnings.join()).not.toContain('picked-once');
+  });
+
   test('passes if it keeps the invariant', async () => {
     const { exitCode, text } = await tested(onSqlite('1', { order: ORDER }), { only: 'repeat', depth: 1 });
     expect(exitCode, text).toBe(0);

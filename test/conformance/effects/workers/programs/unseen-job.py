@@ -1,7 +1,8 @@
 """
 A model-written shop on SQLite, so the harness sees none of its statements. Without an argument it is the server, which queues an
-order with 202. A sign-up also responds with 202, and leaves nothing to do. With `work` it is the worker, whose job takes three seconds
-and then picks the item PICKS times. With `doubles` it prints the orders that were picked more than once.
+order with 202. A sign-up also responds with 202, and leaves nothing to do. With `work` it is the worker, whose job takes three
+seconds and then picks the item PICKS times. With TIDY, it deletes all but one of the picks after so many seconds. With `doubles`
+it prints the orders that were picked more than once.
 """
 import os
 import sqlite3
@@ -30,6 +31,10 @@ def work():
             with db:
                 db.execute("update orders set state = 'picked' where id = ?", [order])
                 db.executemany("insert into picks values (?)", [[order]] * int(os.environ["PICKS"]))
+            if "TIDY" in os.environ:
+                time.sleep(float(os.environ["TIDY"]))
+                with db:
+                    db.execute("delete from picks where rowid not in (select min(rowid) from picks group by id)")
         time.sleep(0.5)
 
 
