@@ -60,7 +60,7 @@ async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | und
 
 /**
  * A job may make no call that the harness sees, as one on SQLite does, and show itself only by breaking an invariant. The wait after
- * the action under test makes no request late, so it does not excuse that.
+ * the action under test delays no request but that of a checkout's return page, so it does not excuse that.
  */
 function keepingWaitForUnseenJob(run: Run, { action }: Part): Run {
   const hasBrokenInvariant = run.harms.some(({ rule }) => rule === 'EFFECT-INVARIANT');

@@ -59,7 +59,7 @@ const [PLAIN] = HOOKS_CASES;
 
 export const HOOKS = defineRole({
   name: 'hooks',
-  suite: '0.2',
+  suite: '0.3',
   cases: HOOKS_CASES,
   requirements: REQUIREMENTS,
   rules: HOOK_RULES,
