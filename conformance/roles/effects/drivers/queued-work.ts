@@ -26,6 +26,7 @@ import {
 import type { History } from '../history/history.ts';
 import { clearedUpFaultsIn, deliveriesIn, firstJobCallIn, hasFaultAtWorker, isJobCall } from '../history/jobs.ts';
 import type { Arrival } from '../sandbox/callers.ts';
+import { isLeftToLaterRequest } from './buyer-payments.ts';
 import type { ClientHistory } from './driver.ts';
 import { PollInterval } from './poll-interval.ts';
 import { awaitQuiet } from './quiet.ts';
@@ -338,7 +339,7 @@ export class QueuedWork {
       /** A program that fails even without faults has promised nothing to wait for. */
       const hasFailedOutright = all.some(({ rule }) => rule === 'EFFECT-WORKS');
       if (hasFailedOutright) return false;
-      const unfinished = all.filter((each) => mayBeUnfinished(each) && !this.waitsForTime(each, history));
+      const unfinished = all.filter((each) => mayBeUnfinished(each) && this.isWorthWaitingFor(each, history));
       this.noteUnseenJob(unfinished);
       return unfinished.length > 0 || this.awaitsUndescribedJob(history);
     } catch (error) {
@@ -363,24 +364,26 @@ export class QueuedWork {
     return true;
   }
 
-  /** Under a clock, an invariant with `eventually` is due only at the end of the run, unless it may be the only sign of a job. */
-  private waitsForTime({ rule, name }: Violation, history: History): boolean {
+  /** Under a clock, a wait may last for hours, in which holds expire. So it must not be spent on what no job is about to mend. */
+  private isWorthWaitingFor(violation: Violation, history: History): boolean {
     const { spec, time } = this.context;
-    if (rule !== 'EFFECT-INVARIANT' || time === undefined || time.isRunningOut) return false;
-    const isEventual = spec.always.some((invariant) => invariant.name === name && invariant.eventually === true);
-    const mayShowJob = isQueued(history) && this.mayStillOweJob(history);
-    return isEventual && !mayShowJob;
+    if (time === undefined || time.isRunningOut) return true;
+    if (violation.rule !== 'EFFECT-INVARIANT') return !isLeftToLaterRequest(violation, this.context, history);
+    /** An invariant with `eventually` is due only at the end of the run, unless it may be the only sign of a job. */
+    const isEventual = spec.always.some(({ name, eventually }) => name === violation.name && eventually === true);
+    if (isEventual) return isQueued(history) && this.mayStillOweJob(history);
+    /** The long wait for a first job would take the expiry of a doubled hold for that job. */
+    return !this.isMeasuringWorker || this.mayStillOweJob(history);
   }
 
   /**
    * Whether the worker has not had the time to see a job of the latest request and to do it. The wait must be no longer than
-   * that, since holds may expire in it.
+   * that, since holds may expire in it. A script gets no request, so any call of the run may be its job.
    */
   private mayStillOweJob(history: History): boolean {
     const { events, deployment, spec } = this.context;
     const request = latestRequestIn(history);
-    if (request === undefined) return false;
-    const firstEvent = events.indexOf(request);
+    const firstEvent = request === undefined ? 0 : events.indexOf(request);
     const waitedMs = this.context.now() - this.progress.at;
     const hasBegunJob = firstJobCallIn(events, firstEvent) !== undefined;
     if (hasBegunJob) return waitedMs < spec.limits.repairMs || this.mayPollForNextStep;

@@ -150,6 +150,24 @@ describe('a job that makes no call that the harness sees', () => {
     expect(run.warnings.join()).not.toContain('picked-once');
   });
 
+  describe('under a clock', () => {
+    const tidyingAfter = (TIDY: string): EffectsFile => {
+      const file = onSqlite('2', { order: ORDER });
+      return { ...file, clock: '10m', env: { ...file.env, TIDY } };
+    };
+
+    test('fails if the invariant holds again only minutes later', async () => {
+      const { result, text } = await tested(tidyingAfter('300'), { only: 'repeat', depth: 1 });
+      expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.picked-once']);
+      expect(text).toMatch(/Faults +no fault/);
+    });
+
+    test('gets as much time as without one', async () => {
+      const run = await played(tidyingAfter('5.5'));
+      expect(run.warnings.join()).not.toContain('picked-once');
+    });
+  });
+
   test('passes if it keeps the invariant', async () => {
     const { exitCode, text } = await tested(onSqlite('1', { order: ORDER }), { only: 'repeat', depth: 1 });
     expect(exitCode, text).toBe(0);

@@ -10,7 +10,7 @@ const HOLD = { call: 'POST /hold/{order}' };
 const ONE_HOLDER = { sql: "select id from holds where state = 'held' offset 1" };
 const NOTHING_HELD = { sql: "select id from holds where state = 'held'", eventually: true };
 
-const seat = (STYLE: 'right' | 'wrong', more: Partial<EffectsFile>): EffectsFile => ({
+const seat = (STYLE: 'right' | 'wrong' | 'twice', more: Partial<EffectsFile>): EffectsFile => ({
   ...HEAD,
   version: 2,
   cwd: PROGRAMS,
@@ -31,6 +31,13 @@ test('a second hold is seen, although the worker lets both expire at the end', a
   const file = seat('wrong', { actions: { hold: HOLD }, always: { 'one-holder': ONE_HOLDER } });
   const { result, text } = await tested(file, { only: 'repeat', depth: 1 });
   expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.one-holder']);
+});
+
+test('a second hold that needs no fault is seen, and its expiry is not taken for a job', async () => {
+  const file = seat('twice', { actions: { hold: HOLD }, always: { 'one-holder': ONE_HOLDER } });
+  const { result, text } = await tested(file, { only: 'repeat', depth: 1 });
+  expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.one-holder']);
+  expect(text).toMatch(/Faults +no fault/);
 });
 
 test('an invariant with "eventually" does not keep the next action waiting until the hold has expired', async () => {
@@ -63,5 +70,41 @@ describe('a response with the status 202 does not make the harness wait until th
     const actions = { 'sign-up': { call: 'POST /sign-up/{order}' }, hold: { ...HOLD, after: 'sign-up' } };
     const { result, text } = await tested(seat('wrong', { actions, always }), { only: 'repeat', depth: 1 });
     expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.one-holder']);
+  });
+});
+
+describe('a payment that the shop learns of on its return page', () => {
+  const CHECKOUT = { call: 'POST /checkout/{order}', makes: 'pay' };
+  const shop = (STYLE: 'right' | 'wrong', STATUS: string, checkout = {}) =>
+    seat(STYLE, {
+      env: { STYLE, STATUS },
+      serve: { run: 'python3 -B seat-checkout.py', port: 'env:PORT' },
+      worker: 'python3 -B seat-checkout.py work',
+      database: {
+        kind: 'postgres',
+        env: 'DATABASE_URL',
+        setup:
+          "psql {database.url} -c 'create table holds(id text primary key, state text, until float, session text)'",
+      },
+      services: { stripe: { preset: 'stripe', env: 'STRIPE_URL' } },
+      effects: { pay: { at: 'stripe' } },
+      books: { pay: { sql: "select id from holds where id = '{order}' and state = 'sold'" } },
+      actions: {
+        checkout: { ...CHECKOUT, ...checkout },
+        confirm: { call: 'POST /confirm/{order}', makes: 'pay', after: 'checkout' },
+      },
+    });
+
+  test.each([
+    ['success', shop('right', '200')],
+    ['pending', shop('right', '202', { pending: { status: 202 } })],
+  ])('is not awaited from the worker until the hold has expired, after a response of %s', async (_, file) => {
+    const { exitCode, text } = await tested(file, { only: 'repeat', depth: 1 });
+    expect(exitCode, text).toBe(0);
+  });
+
+  test('is still demanded once the buyer has returned', async () => {
+    const { result, text } = await tested(shop('wrong', '200'), { only: 'repeat', depth: 1 });
+    expect(failedIn(result), text).toEqual(['EFFECT-ACK.pay']);
   });
 });

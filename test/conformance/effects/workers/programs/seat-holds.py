@@ -1,6 +1,7 @@
 """
 A model-written shop with one seat, which is held for five minutes. Without an argument it is the server. With `work` it is the
 worker, which has no queue: twice a minute it looks for holds that have lapsed. With STYLE=wrong, a repeated request holds the seat again.
+With STYLE=twice, even one request holds it twice.
 STATUS is the status of a hold that succeeds. A sign-up responds with 202, and leaves nothing to do.
 """
 import os
@@ -19,7 +20,8 @@ def hold(order):
     db.execute("select id from holds where state <> 'expired'")
     holders = [] if os.environ["STYLE"] == "wrong" else [row[0] for row in db.fetchall()]
     if not holders:
-        db.execute("insert into holds values (%s, 'held', %s)", (order, time.time() + 300))
+        for _ in range(2 if os.environ["STYLE"] == "twice" else 1):
+            db.execute("insert into holds values (%s, 'held', %s)", (order, time.time() + 300))
     return int(os.environ.get("STATUS", 200)) if holders in ([], [order]) else 400
 
 

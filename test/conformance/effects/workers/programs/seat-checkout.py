@@ -1,0 +1,64 @@
+"""
+A model-written shop on Stripe Checkout without a webhook. A checkout holds a seat for five minutes, and responds with STATUS. The
+return page sells the seat if it is still held. With `work` it is the worker, which lets holds expire twice a minute.
+With STYLE=wrong, the return page responds with success and books nothing.
+"""
+import json
+import os
+import sys
+import time
+import urllib.parse
+import urllib.request
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+import psycopg2
+
+connection = psycopg2.connect(os.environ["DATABASE_URL"])
+connection.autocommit = True
+db = connection.cursor()
+SESSIONS = os.environ["STRIPE_URL"] + "/v1/checkout/sessions"
+
+
+def checkout(order):
+    form = {
+        "mode": "payment",
+        "client_reference_id": order,
+        "line_items[0][quantity]": 1,
+        "line_items[0][price_data][currency]": "eur",
+        "line_items[0][price_data][unit_amount]": 900,
+    }
+    request = urllib.request.Request(SESSIONS, urllib.parse.urlencode(form).encode(), {"Idempotency-Key": order})
+    session = json.load(urllib.request.urlopen(request))["id"]
+    hold = "insert into holds values (%s, 'held', %s, %s) on conflict do nothing"
+    db.execute(hold, (order, time.time() + 300, session))
+    return int(os.environ["STATUS"])
+
+
+def confirm(order):
+    db.execute("select session from holds where id = %s", (order,))
+    session = json.load(urllib.request.urlopen(f"{SESSIONS}/{db.fetchone()[0]}"))
+    if session["payment_status"] != "paid":
+        return 402
+    if os.environ["STYLE"] == "wrong":
+        return 200
+    db.execute("update holds set state = 'sold' where id = %s and state <> 'expired'", (order,))
+    return 200 if db.rowcount > 0 else 410
+
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        _, action, order = self.path.split("/")
+        self.send_response({"checkout": checkout, "confirm": confirm}[action](order))
+        self.end_headers()
+
+
+def work():
+    while True:
+        db.execute("update holds set state = 'expired' where state = 'held' and until < %s", (time.time(),))
+        time.sleep(30)
+
+
+if "work" in sys.argv:
+    work()
+else:
+    HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
