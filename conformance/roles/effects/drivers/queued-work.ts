@@ -10,8 +10,8 @@
  *   the end of a race, or the first sign of an unseen job. `finish` counts its time from the latest one.
  */
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
-import { check, mayResolveLater, type Violation } from '../check/check.ts';
-import { isQueued, latestRequestIn } from '../check/queued-jobs.ts';
+import { check, type Violation } from '../check/check.ts';
+import { latestRequestIn } from '../check/queued-jobs.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import {
   type CallEvent,
@@ -26,7 +26,6 @@ import {
 import type { History } from '../history/history.ts';
 import { clearedUpFaultsIn, deliveriesIn, firstJobCallIn, hasFaultAtWorker, isJobCall } from '../history/jobs.ts';
 import type { Arrival } from '../sandbox/callers.ts';
-import { isLeftToLaterRequest } from './buyer-payments.ts';
 import type { ClientHistory } from './driver.ts';
 import { PollInterval } from './poll-interval.ts';
 import { awaitQuiet } from './quiet.ts';
@@ -34,6 +33,7 @@ import { isInOutage, mayRetry, providerCallsOfWorker } from './retries.ts';
 import type { RunParts } from './run-parts.ts';
 import { awaitAsleep, LOOK_MS } from './sleeping-worker.ts';
 import { isJobNeededNext, requestThatPromisesJob, wasAwaitedInVain } from './undescribed-jobs.ts';
+import { mayBeUnfinished } from './unfinished-work.ts';
 import type { Workers } from './workers.ts';
 
 interface Host extends RunParts {
@@ -52,11 +52,6 @@ export type ReadHistory = () => Promise<ClientHistory>;
 
 const isProgress = (event: Event): boolean =>
   isFault(event) || changesIn(event).length > 0 || (event.type === 'call' && event.to === PROGRAM);
-
-/** Work that is still under way may look like these violations. */
-const MAY_BE_UNFINISHED = ['EFFECT-BOOKS', 'EFFECT-INVARIANT', 'EFFECT-ALL-OR-NONE', 'EFFECT-AMOUNT'];
-const mayBeUnfinished = (violation: Violation): boolean =>
-  mayResolveLater(violation) || MAY_BE_UNFINISHED.includes(violation.rule);
 
 export class QueuedWork {
   /** The actions whose response has promised a job, for which this run has waited in vain. */
@@ -339,7 +334,9 @@ export class QueuedWork {
       /** A program that fails even without faults has promised nothing to wait for. */
       const hasFailedOutright = all.some(({ rule }) => rule === 'EFFECT-WORKS');
       if (hasFailedOutright) return false;
-      const unfinished = all.filter((each) => mayBeUnfinished(each) && this.isWorthWaitingFor(each, history));
+      const { context: run, isMeasuringWorker } = this;
+      const wait = { run, history, isMeasuringWorker, mayStillOweJob: this.mayStillOweJob(history) };
+      const unfinished = all.filter((each) => mayBeUnfinished(each, wait));
       this.noteUnseenJob(unfinished);
       return unfinished.length > 0 || this.awaitsUndescribedJob(history);
     } catch (error) {
@@ -362,18 +359,6 @@ export class QueuedWork {
     if (request === undefined || !this.mayStillOweJob(history)) return false;
     this.awaitedRequest = request;
     return true;
-  }
-
-  /** Under a clock, a wait may last for hours, in which holds expire. So it must not be spent on what no job is about to mend. */
-  private isWorthWaitingFor(violation: Violation, history: History): boolean {
-    const { spec, time } = this.context;
-    if (time === undefined || time.isRunningOut) return true;
-    if (violation.rule !== 'EFFECT-INVARIANT') return !isLeftToLaterRequest(violation, this.context, history);
-    /** An invariant with `eventually` is due only at the end of the run, unless it may be the only sign of a job. */
-    const isEventual = spec.always.some(({ name, eventually }) => name === violation.name && eventually === true);
-    if (isEventual) return isQueued(history) && this.mayStillOweJob(history);
-    /** The long wait for a first job would take the expiry of a doubled hold for that job. */
-    return !this.isMeasuringWorker || this.mayStillOweJob(history);
   }
 
   /**
