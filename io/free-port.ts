@@ -6,6 +6,19 @@ import { createServer } from 'node:net';
 const PORTS = { from: 20_000, to: 32_000 } as const;
 const MAX_TRIES = 100;
 
+/**
+ * The latest ports that were handed out, oldest first. A port looks free until its program has started. If a second program got it
+ * meanwhile, the calls that are meant for one would reach the other.
+ */
+const recent = new Set<number>();
+const MAX_RECENT = 2_000;
+
+function remember(port: number): void {
+  recent.add(port);
+  const [oldest = port] = recent;
+  if (recent.size > MAX_RECENT) recent.delete(oldest);
+}
+
 function isFree(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer().once('error', () => resolve(false));
@@ -16,6 +29,8 @@ function isFree(port: number): Promise<boolean> {
 export async function freePort(): Promise<number> {
   for (let tries = 0; tries < MAX_TRIES; tries++) {
     const port = randomInt(PORTS.from, PORTS.to);
+    if (recent.has(port)) continue;
+    remember(port);
     if (await isFree(port)) return port;
   }
   throw new Error(`no port from ${PORTS.from} to ${PORTS.to} is free on 127.0.0.1`);
