@@ -1,6 +1,6 @@
 /**
  * A provider without a webhook tells a shop nothing when a buyer pays on a payment page. The shop learns of it in a later request,
- * such as that of its return page. Until that request is sent, the worker does not owe the payment.
+ * such as that of its return page. Until that request is sent, the worker may know nothing of the payment.
  */
 import type { Violation } from '../check/check.ts';
 import { actionsBefore } from '../file/flows.ts';

@@ -33,7 +33,7 @@ import { isInOutage, mayRetry, providerCallsOfWorker } from './retries.ts';
 import type { RunParts } from './run-parts.ts';
 import { awaitAsleep, LOOK_MS } from './sleeping-worker.ts';
 import { isJobNeededNext, requestThatPromisesJob, wasAwaitedInVain } from './undescribed-jobs.ts';
-import { mayBeUnfinished } from './unfinished-work.ts';
+import { mayBeUnfinished, requestWithOpenPayment, type Wait } from './unfinished-work.ts';
 import type { Workers } from './workers.ts';
 
 interface Host extends RunParts {
@@ -67,6 +67,8 @@ export class QueuedWork {
   private progress = { count: -1, at: 0, gapMs: 0 };
   /** The request for whose undescribed job `finish` is waiting. */
   private awaitedRequest: CallEvent | undefined;
+  /** The request whose payment was still missing at the latest look. */
+  private unpaidRequest: CallEvent | undefined;
   /** The awaited requests after which an invariant has turned false without any call of the worker. */
   private readonly requestsWithUnseenJob = new Set<CallEvent>();
 
@@ -183,6 +185,7 @@ export class QueuedWork {
     const request = this.awaitedRequest;
     this.awaitedRequest = undefined;
     if (request?.effect && wasAwaitedInVain(request, context)) this.awaitedInVain.add(request.effect);
+    if (this.unpaidRequest?.effect) this.awaitedInVain.add(this.unpaidRequest.effect);
   }
 
   /** One turn, by the interval that the run without faults has measured. */
@@ -334,9 +337,9 @@ export class QueuedWork {
       /** A program that fails even without faults has promised nothing to wait for. */
       const hasFailedOutright = all.some(({ rule }) => rule === 'EFFECT-WORKS');
       if (hasFailedOutright) return false;
-      const { context: run, isMeasuringWorker } = this;
-      const wait = { run, history, isMeasuringWorker, mayStillOweJob: this.mayStillOweJob(history) };
+      const wait = this.waitAt(history);
       const unfinished = all.filter((each) => mayBeUnfinished(each, wait));
+      this.unpaidRequest = requestWithOpenPayment(unfinished, wait);
       this.noteUnseenJob(unfinished);
       return unfinished.length > 0 || this.awaitsUndescribedJob(history);
     } catch (error) {
@@ -344,6 +347,13 @@ export class QueuedWork {
       if (error instanceof CouldNotRun) return this.context.now() - this.progress.at < spec.limits.repairMs;
       throw error;
     }
+  }
+
+  private waitAt(history: History): Wait {
+    const { context: run, isMeasuringWorker } = this;
+    const request = latestRequestIn(history);
+    const hasUnseenJob = request !== undefined && this.requestsWithUnseenJob.has(request);
+    return { run, history, isMeasuringWorker, mayStillOweJob: this.mayStillOweJob(history), hasUnseenJob };
   }
 
   /** An invariant that turns false in the wait for a job may show that the job is half done. The job then gets its whole time from there. */
@@ -363,12 +373,13 @@ export class QueuedWork {
 
   /**
    * Whether the worker has not had the time to see a job of the latest request and to do it. The wait must be no longer than
-   * that, since holds may expire in it. A script gets no request, so any call of the run may be its job.
+   * that, since holds may expire in it.
    */
   private mayStillOweJob(history: History): boolean {
     const { events, deployment, spec } = this.context;
     const request = latestRequestIn(history);
-    const firstEvent = request === undefined ? 0 : events.indexOf(request);
+    if (request === undefined) return false;
+    const firstEvent = events.indexOf(request);
     const waitedMs = this.context.now() - this.progress.at;
     const hasBegunJob = firstJobCallIn(events, firstEvent) !== undefined;
     if (hasBegunJob) return waitedMs < spec.limits.repairMs || this.mayPollForNextStep;

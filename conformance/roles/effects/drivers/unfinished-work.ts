@@ -1,7 +1,9 @@
 /** Tells which violations may only show that the worker has not finished yet, so that the harness should go on waiting for it. */
 import { mayResolveLater, type Violation } from '../check/check.ts';
-import { isQueued } from '../check/queued-jobs.ts';
+import { isQueued, latestRequestIn } from '../check/queued-jobs.ts';
+import type { CallEvent } from '../history/events.ts';
 import type { History } from '../history/history.ts';
+import { hasPolledInVain } from '../history/jobs.ts';
 import { isLeftToLaterRequest } from './buyer-payments.ts';
 import type { RunParts } from './run-parts.ts';
 
@@ -13,6 +15,8 @@ export interface Wait {
   readonly isMeasuringWorker: boolean;
   /** The worker has not had the time to see a job of the latest request and to do it. */
   readonly mayStillOweJob: boolean;
+  /** A job of the latest request has shown itself only by breaking an invariant. */
+  readonly hasUnseenJob: boolean;
 }
 
 /** Work that is still under way may look like these violations. */
@@ -25,11 +29,34 @@ export function mayBeUnfinished(violation: Violation, wait: Wait): boolean {
 }
 
 /** Under a clock, a wait may last for hours, in which holds expire. So it must not be spent on what no job is about to mend. */
-function isAwaitedUnderClock(violation: Violation, { run, history, isMeasuringWorker, mayStillOweJob }: Wait): boolean {
-  if (violation.rule !== 'EFFECT-INVARIANT') return !isLeftToLaterRequest(violation, run, history);
+function isAwaitedUnderClock(violation: Violation, wait: Wait): boolean {
+  const { run, history } = wait;
+  if (violation.rule === 'EFFECT-INVARIANT') return mayJobMendInvariant(violation, wait);
+  const isJobless = run.joblessActions.some((name) => name === latestRequestIn(history)?.effect);
+  return !(isJobless && isLeftToLaterRequest(violation, run, history));
+}
+
+function mayJobMendInvariant(violation: Violation, wait: Wait): boolean {
+  const { run, history, isMeasuringWorker, mayStillOweJob, hasUnseenJob } = wait;
   /** An invariant with `eventually` is due only at the end of the run, unless it may be the only sign of a job. */
   const isEventual = run.spec.always.some(({ name, eventually }) => name === violation.name && eventually === true);
   if (isEventual) return isQueued(history) && mayStillOweJob;
-  /** The long wait for a first job would take the expiry of a doubled hold for that job. */
-  return !isMeasuringWorker || mayStillOweJob;
+  if (!isMeasuringWorker || mayStillOweJob) return true;
+  /** The long wait for a first job is for a rare poll. If the poll has been, the wait would take the expiry of a hold for the job. */
+  const request = latestRequestIn(history);
+  const hasPolled = request !== undefined && hasPolledInVain(run.events, run.events.indexOf(request));
+  return !hasPolled && !hasUnseenJob;
+}
+
+/**
+ * The latest request, if the wait after it is for a payment that a later request learns of. The worker may learn of it too, by
+ * asking the provider. If it has not by the end of the wait, the run is made again without that wait.
+ */
+export function requestWithOpenPayment(
+  unfinished: readonly Violation[],
+  { run, history }: Wait,
+): CallEvent | undefined {
+  const isUnderClock = run.time !== undefined && !run.time.isRunningOut;
+  const missesPayment = isUnderClock && unfinished.some((each) => isLeftToLaterRequest(each, run, history));
+  return missesPayment ? latestRequestIn(history) : undefined;
 }

@@ -84,6 +84,13 @@ export function firstJobCallIn(events: readonly Event[], firstEvent = 0): CallEv
   return firstJobCallOf(callsOfWorker, queueIn(events));
 }
 
+/** Whether the worker has looked at a table that the program has written, from the event with this index on, and has found nothing. */
+export function hasPolledInVain(events: readonly Event[], firstEvent: number): boolean {
+  const { touchesQueue } = queueIn(events);
+  const isEmptyPoll = (call: CallEvent) => call.worker !== undefined && touchesQueue(call) && hasFoundNothing(call);
+  return callsIn(events.slice(firstEvent)).some(isEmptyPoll);
+}
+
 /** A statement that a worker sent just before its end may be read after it. So a start lasts until the next one begins. */
 export function deliveriesIn(events: readonly Event[]): readonly Delivery[] {
   const calls = callsIn(events);

@@ -52,6 +52,13 @@ test("the job's statements get faults", async () => {
   expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.picked-once']);
 });
 
+test('an invariant that a job mends is awaited until a rare poll, whatever heartbeats come first', async () => {
+  const file = stock('right', { order: ORDER });
+  const always = { 'nothing-queued': { sql: "select id from orders where state = 'queued'" } };
+  const { pollMs } = await played({ ...file, always, env: { STYLE: 'right', POLL: '300', BEAT: '10' } });
+  expect(pollMs).toBeGreaterThan(250_000);
+});
+
 describe('if no invariant looks for the job', () => {
   const always = { 'picked-once': PICKED_ONCE };
 

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
 import { failedIn, HEAD, tester } from '../tested.ts';
 import { PROGRAMS } from './files.ts';
+import { played } from './played.ts';
 
 const { tested } = tester();
 
@@ -98,9 +99,16 @@ describe('a payment that the shop learns of on its return page', () => {
   test.each([
     ['success', shop('right', '200')],
     ['pending', shop('right', '202', { pending: { status: 202 } })],
-  ])('is not awaited from the worker until the hold has expired, after a response of %s', async (_, file) => {
+  ])('is not blamed on a worker that only lets the hold expire, after a response of %s', async (_, file) => {
     const { exitCode, text } = await tested(file, { only: 'repeat', depth: 1 });
     expect(exitCode, text).toBe(0);
+  });
+
+  test('is awaited from a worker that asks the provider, so that its calls get faults', async () => {
+    const file = shop('right', '202', { pending: { status: 202 } });
+    const { points } = await played({ ...file, env: { ...file.env, RECONCILE: '1' } });
+    /** The calls of the return page are fault points only under `confirm`, so this is the worker's. */
+    expect(points.map(({ id }) => id)).toContain('checkout/pay.read#1');
   });
 
   test('is still demanded once the buyer has returned', async () => {

@@ -1,8 +1,10 @@
 """
 A model-written shop on Stripe Checkout without a webhook. A checkout holds a seat for five minutes, and responds with STATUS. The
-return page sells the seat if it is still held. With `work` it is the worker, which lets holds expire twice a minute.
-With STYLE=wrong, the return page responds with success and books nothing.
+return page sells the seat if it is still held. With `work` it is the worker, which lets holds expire every ten seconds.
+With STYLE=wrong, the return page responds with success and books nothing. With RECONCILE, the worker also asks the provider about
+every held seat once a minute, and sells those that are paid.
 """
+import itertools
 import json
 import os
 import sys
@@ -52,10 +54,18 @@ class Handler(BaseHTTPRequestHandler):
         self.end_headers()
 
 
+def reconcile():
+    db.execute("select id from holds where state = 'held'")
+    for (order,) in db.fetchall():
+        confirm(order)
+
+
 def work():
-    while True:
+    for turn in itertools.count():
         db.execute("update holds set state = 'expired' where state = 'held' and until < %s", (time.time(),))
-        time.sleep(30)
+        if "RECONCILE" in os.environ and turn % 6 == 0:
+            reconcile()
+        time.sleep(10)
 
 
 if "work" in sys.argv:

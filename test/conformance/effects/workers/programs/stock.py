@@ -7,7 +7,7 @@ An order that was picked can be queued again for another pick, and that request 
 leaves nothing to do. A cancel always succeeds, and takes back the pick if there is one.
 
 A reservation also responds with 202 and has no job. It lasts five seconds. A later order is accepted but never picked. A later
-collection is refused, or with STYLE=wrong picks an item without an order. With BEAT, the worker stamps a row at each poll.
+collection is refused, or with STYLE=wrong picks an item without an order. With BEAT, the worker stamps a row every so many seconds.
 With CARRIER_URL, it buys a label for each pick.
 """
 import os
@@ -91,10 +91,16 @@ def pick(order):
         db.execute(f"with picked as ({mark}) insert into picks select id from picked", (order,))
 
 
-def work():
-    while True:
+def pause(seconds):
+    beat = float(os.environ.get("BEAT", seconds))
+    for _ in range(round(seconds / beat)):
         if "BEAT" in os.environ:
             db.execute("update workers set seen = now()")
+        time.sleep(beat)
+
+
+def work():
+    while True:
         db.execute("select id from orders where state = 'queued'")
         for (order,) in db.fetchall():
             if "PICK" in os.environ:
@@ -103,7 +109,7 @@ def work():
             if "CARRIER_URL" in os.environ:
                 urllib.request.urlopen(os.environ["CARRIER_URL"] + "/labels", b"{}").read()
             pick(order)
-        time.sleep(float(os.environ.get("POLL", 30)))
+        pause(float(os.environ.get("POLL", 30)))
 
 
 if "work" in sys.argv:
