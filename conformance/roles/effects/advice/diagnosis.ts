@@ -20,6 +20,11 @@ import { whyTwice } from './why-twice.ts';
 
 const IF_IT_WAITS_FOR_TIME =
   'it held again once time had passed. If it is meant to hold only then, give it "eventually": true';
+/** With `eventually`, a delayed job would not be waited for, and its statements would get no faults. */
+const IF_IT_WAITS_FOR_JOB_OR_TIME = [
+  'it held again once time had passed. If a delayed job mends it, raise "limits.repairMs" above that delay, so that the job gets faults.',
+  'If it is meant to hold only once something has expired, give it "eventually": true',
+].join(' ');
 
 export function diagnose(violation: Violation, spec: Spec, history: History): Finding {
   const { rule, name, text, order, account } = violation;
@@ -33,7 +38,7 @@ export function diagnose(violation: Violation, spec: Spec, history: History): Fi
     order: account === undefined ? undefined : order?.stableName,
     isAtProvider: account?.isAtProvider,
     ...adviceFor(violation, spec, history),
-    ...(mayWaitForTime && { fix: IF_IT_WAITS_FOR_TIME }),
+    ...(mayWaitForTime && { fix: spec.worker === undefined ? IF_IT_WAITS_FOR_TIME : IF_IT_WAITS_FOR_JOB_OR_TIME }),
   };
 }
 

@@ -22,6 +22,9 @@ export interface Driver {
 /** The part of a history that only the driver knows. */
 export type ClientHistory = Pick<History, 'orders' | 'operations' | 'snapshots' | 'clientFault'>;
 
+/** Gives all that the driver has recorded, with a fresh reading of the program's records as its last snapshot. */
+export type ReadHistory = () => Promise<ClientHistory>;
+
 export interface Recording extends ClientHistory {
   /** How the run ended, as a text that is only compared. Pruning treats two runs as alike only if their endings are equal. */
   readonly ending: string;

@@ -26,14 +26,14 @@ import {
 import type { History } from '../history/history.ts';
 import { clearedUpFaultsIn, deliveriesIn, firstJobCallIn, hasFaultAtWorker, isJobCall } from '../history/jobs.ts';
 import type { Arrival } from '../sandbox/callers.ts';
-import type { ClientHistory } from './driver.ts';
+import type { ReadHistory } from './driver.ts';
 import { PollInterval } from './poll-interval.ts';
 import { awaitQuiet } from './quiet.ts';
 import { isInOutage, mayRetry, providerCallsOfWorker } from './retries.ts';
 import type { RunParts } from './run-parts.ts';
 import { awaitAsleep, LOOK_MS } from './sleeping-worker.ts';
 import { isJobNeededNext, requestThatPromisesJob, wasAwaitedInVain } from './undescribed-jobs.ts';
-import { mayBeUnfinished, requestWithOpenPayment, type Wait } from './unfinished-work.ts';
+import { mayBeUnfinished, requestWithOpenPayment } from './unfinished-work.ts';
 import type { Workers } from './workers.ts';
 
 interface Host extends RunParts {
@@ -47,15 +47,14 @@ const BACKOFF_GROWTH = 4;
 /** A turn is a little longer than the interval of the worker's polls. */
 const POLLS_PER_TURN = 1.25;
 
-/** Gives all that the driver has recorded, with a fresh reading of the program's records as its last snapshot. */
-export type ReadHistory = () => Promise<ClientHistory>;
-
 const isProgress = (event: Event): boolean =>
   isFault(event) || changesIn(event).length > 0 || (event.type === 'call' && event.to === PROGRAM);
 
 export class QueuedWork {
   /** The actions whose response has promised a job, for which this run has waited in vain. */
   readonly awaitedInVain = new Set<string>();
+  /** The action after which a wait has ended while a buyer's payment was still missing. */
+  actionWithOpenPayment: string | undefined;
   private readonly context: Host;
   private readonly interval = new PollInterval();
   /** The kinds of the worker's calls that are not its routine, and when a new kind last came. All times are on the program's clock. */
@@ -185,7 +184,7 @@ export class QueuedWork {
     const request = this.awaitedRequest;
     this.awaitedRequest = undefined;
     if (request?.effect && wasAwaitedInVain(request, context)) this.awaitedInVain.add(request.effect);
-    if (this.unpaidRequest?.effect) this.awaitedInVain.add(this.unpaidRequest.effect);
+    if (this.unpaidRequest?.effect) this.actionWithOpenPayment = this.unpaidRequest.effect;
   }
 
   /** One turn, by the interval that the run without faults has measured. */
@@ -337,7 +336,14 @@ export class QueuedWork {
       /** A program that fails even without faults has promised nothing to wait for. */
       const hasFailedOutright = all.some(({ rule }) => rule === 'EFFECT-WORKS');
       if (hasFailedOutright) return false;
-      const wait = this.waitAt(history);
+      const { context: run, isMeasuringWorker, requestsWithUnseenJob } = this;
+      const wait = {
+        run,
+        history,
+        isMeasuringWorker,
+        requestsWithUnseenJob,
+        mayStillOweJob: this.mayStillOweJob(history),
+      };
       const unfinished = all.filter((each) => mayBeUnfinished(each, wait));
       this.unpaidRequest = requestWithOpenPayment(unfinished, wait);
       this.noteUnseenJob(unfinished);
@@ -347,13 +353,6 @@ export class QueuedWork {
       if (error instanceof CouldNotRun) return this.context.now() - this.progress.at < spec.limits.repairMs;
       throw error;
     }
-  }
-
-  private waitAt(history: History): Wait {
-    const { context: run, isMeasuringWorker } = this;
-    const request = latestRequestIn(history);
-    const hasUnseenJob = request !== undefined && this.requestsWithUnseenJob.has(request);
-    return { run, history, isMeasuringWorker, mayStillOweJob: this.mayStillOweJob(history), hasUnseenJob };
   }
 
   /** An invariant that turns false in the wait for a job may show that the job is half done. The job then gets its whole time from there. */

@@ -55,6 +55,7 @@ export class RunContext {
   readonly earlyActions: readonly string[];
   readonly awaitedActions: readonly string[];
   readonly joblessActions: readonly string[];
+  readonly skipsWaitForPayment: boolean;
 
   /** It makes the names and ids of this run differ from those of every other. */
   readonly nonce = randomBytes(5).toString('hex');
@@ -98,6 +99,7 @@ export class RunContext {
     this.earlyActions = options.earlyActions ?? root?.earlyActions ?? [];
     this.awaitedActions = options.awaitedActions ?? root?.awaitedActions ?? [];
     this.joblessActions = options.joblessActions ?? [];
+    this.skipsWaitForPayment = options.skipsWaitForPayment ?? root?.skipsWaitForPayment ?? false;
     this.faults = new FaultPoints(schedule, (place) => this.time?.spares(place) === true);
     this.watchdog = new Watchdog(spec.limits.runMs, this.log, this.faults);
     this.processes = new Processes(this, this.log, this.watchdog, () => this.provider.endOutages());

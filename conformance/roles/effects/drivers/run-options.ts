@@ -31,6 +31,8 @@ export interface RunOptions {
   readonly awaitedActions?: readonly string[] | undefined;
   /** The actions whose response promises a job, although none follows. A run without faults does not wait for one. */
   readonly joblessActions?: readonly string[] | undefined;
+  /** The worker is not waited for to book a payment that a later request learns of. By default, as in `root`. */
+  readonly skipsWaitForPayment?: boolean | undefined;
   /** How large the steps of the clock are. */
   readonly grain?: Grain;
   /** The name of a book, list or invariant that is read at each step. */
@@ -54,6 +56,7 @@ export interface Baseline {
   readonly pollingTransactions?: readonly string[] | undefined;
   readonly earlyActions?: readonly string[] | undefined;
   readonly awaitedActions?: readonly string[] | undefined;
+  readonly skipsWaitForPayment?: boolean | undefined;
   /** How long the worker may take to notice a job. */
   readonly pollMs?: number | undefined;
   /** The program did not respond, or end, while its job was held. */

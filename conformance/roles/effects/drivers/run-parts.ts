@@ -28,6 +28,7 @@ export interface RunParts extends Pick<Watchdog, 'until' | 'pause' | 'disturbed'
   readonly isHurried: boolean;
   readonly awaitedActions: readonly string[];
   readonly joblessActions: readonly string[];
+  readonly skipsWaitForPayment: boolean;
   readonly values: Values;
   readonly events: readonly Event[];
   readonly log: EventLog;

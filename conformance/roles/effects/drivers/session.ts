@@ -11,7 +11,7 @@ import { hasFaultAtWorker } from '../history/jobs.ts';
 import { type Client, type ClientOf, type Message, pathOf, type Sending } from './client.ts';
 import type { ClientOrder, Variation } from './client-order.ts';
 import { Deliveries } from './deliveries.ts';
-import type { ReadHistory } from './queued-work.ts';
+import type { ReadHistory } from './driver.ts';
 import { awaitQuiet } from './quiet.ts';
 import { RequestBuilder, requiredRoute } from './request-builder.ts';
 import { ResponseReader } from './response-reader.ts';

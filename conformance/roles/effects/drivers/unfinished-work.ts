@@ -8,15 +8,15 @@ import { isLeftToLaterRequest } from './buyer-payments.ts';
 import type { RunParts } from './run-parts.ts';
 
 /** How far a wait for the worker has come. */
-export interface Wait {
+interface Wait {
   readonly run: RunParts;
   readonly history: History;
   /** This is the run without faults, and it has seen no job yet. */
   readonly isMeasuringWorker: boolean;
   /** The worker has not had the time to see a job of the latest request and to do it. */
   readonly mayStillOweJob: boolean;
-  /** A job of the latest request has shown itself only by breaking an invariant. */
-  readonly hasUnseenJob: boolean;
+  /** The requests whose job has shown itself only by breaking an invariant. */
+  readonly requestsWithUnseenJob: ReadonlySet<CallEvent>;
 }
 
 /** Work that is still under way may look like these violations. */
@@ -32,25 +32,25 @@ export function mayBeUnfinished(violation: Violation, wait: Wait): boolean {
 function isAwaitedUnderClock(violation: Violation, wait: Wait): boolean {
   const { run, history } = wait;
   if (violation.rule === 'EFFECT-INVARIANT') return mayJobMendInvariant(violation, wait);
-  const isJobless = run.joblessActions.some((name) => name === latestRequestIn(history)?.effect);
-  return !(isJobless && isLeftToLaterRequest(violation, run, history));
+  return !(run.skipsWaitForPayment && isLeftToLaterRequest(violation, run, history));
 }
 
 function mayJobMendInvariant(violation: Violation, wait: Wait): boolean {
-  const { run, history, isMeasuringWorker, mayStillOweJob, hasUnseenJob } = wait;
+  const { run, history, isMeasuringWorker, mayStillOweJob, requestsWithUnseenJob } = wait;
   /** An invariant with `eventually` is due only at the end of the run, unless it may be the only sign of a job. */
   const isEventual = run.spec.always.some(({ name, eventually }) => name === violation.name && eventually === true);
   if (isEventual) return isQueued(history) && mayStillOweJob;
   if (!isMeasuringWorker || mayStillOweJob) return true;
   /** The long wait for a first job is for a rare poll. If the poll has been, the wait would take the expiry of a hold for the job. */
   const request = latestRequestIn(history);
-  const hasPolled = request !== undefined && hasPolledInVain(run.events, run.events.indexOf(request));
-  return !hasPolled && !hasUnseenJob;
+  if (request === undefined) return true;
+  const hasPolled = hasPolledInVain(run.events, run.events.indexOf(request));
+  return !hasPolled && !requestsWithUnseenJob.has(request);
 }
 
 /**
  * The latest request, if the wait after it is for a payment that a later request learns of. The worker may learn of it too, by
- * asking the provider. If it has not by the end of the wait, the run is made again without that wait.
+ * asking the provider. If it has not by the end of the wait, and the run fails, the run is made again without that wait.
  */
 export function requestWithOpenPayment(
   unfinished: readonly Violation[],

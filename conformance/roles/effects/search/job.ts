@@ -39,6 +39,7 @@ export type Part = {
   | 'earlyActions'
   | 'awaitedActions'
   | 'joblessActions'
+  | 'skipsWaitForPayment'
   | 'isOutageLong'
 >;
 

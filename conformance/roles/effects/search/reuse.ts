@@ -67,6 +67,7 @@ function controlFor(action: Action | undefined, root: Run): Part {
     earlyActions,
     awaitedActions,
     joblessActions,
+    skipsWaitForPayment: root.skipsWaitForPayment,
   };
 }
 

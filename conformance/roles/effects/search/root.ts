@@ -47,6 +47,12 @@ const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule =
 async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const played = await play(part);
   if (played === undefined) return undefined;
+  const { actionWithOpenPayment } = played;
+  /** A buyer who has waited for the worker in vain may have come back too late. */
+  if (actionWithOpenPayment !== undefined && !hasPassed(played) && part.skipsWaitForPayment !== true) {
+    const promptRun = await playAction({ ...part, skipsWaitForPayment: true }, spec, play);
+    return promptRun && withLateViolations(promptRun, played, actionWithOpenPayment);
+  }
   const run = keepingWaitForUnseenJob(played, part);
   const { joblessActions = [] } = run;
   const awaitedInVain = joblessActions.find((name) => !part.joblessActions?.includes(name));
@@ -191,6 +197,7 @@ function joined(runs: readonly Run[]): Run | undefined {
       earlyActions: runs.flatMap(({ earlyActions = [] }) => earlyActions),
       awaitedActions: runs.flatMap(({ awaitedActions = [] }) => awaitedActions),
       joblessActions: runs.flatMap(({ joblessActions = [] }) => joblessActions),
+      skipsWaitForPayment: runs.some(({ skipsWaitForPayment }) => skipsWaitForPayment),
       pollMs: Math.max(...runs.map(({ pollMs = 0 }) => pollMs)),
       workerStatements: runs.flatMap(({ workerStatements = [] }) => workerStatements),
       exercised: runs.flatMap(({ exercised = [] }) => exercised),

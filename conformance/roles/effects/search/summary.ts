@@ -123,6 +123,8 @@ function workerFactsOf(context: RunContext, history: History): Partial<Run> {
     ...(isFaultless && {
       awaitedActions: [...awaitedActions],
       joblessActions: [...joblessActions, ...queue.awaitedInVain],
+      actionWithOpenPayment: queue.actionWithOpenPayment,
+      skipsWaitForPayment: context.skipsWaitForPayment,
       actionBeforeRefusal: actionBeforeRefusal(history),
     }),
   };

@@ -39,6 +39,7 @@ test('a second hold that needs no fault is seen, and its expiry is not taken for
   const { result, text } = await tested(file, { only: 'repeat', depth: 1 });
   expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.one-holder']);
   expect(text).toMatch(/Faults +no fault/);
+  expect(text).toMatch(/Fix .*"limits.repairMs".*"eventually"/s);
 });
 
 test('an invariant with "eventually" does not keep the next action waiting until the hold has expired', async () => {
@@ -85,7 +86,7 @@ describe('a payment that the shop learns of on its return page', () => {
         kind: 'postgres',
         env: 'DATABASE_URL',
         setup:
-          "psql {database.url} -c 'create table holds(id text primary key, state text, until float, session text)'",
+          "psql {database.url} -c 'create table holds(id text primary key, state text, until float, session text, mailed bool default false)'",
       },
       services: { stripe: { preset: 'stripe', env: 'STRIPE_URL' } },
       effects: { pay: { at: 'stripe' } },
@@ -109,6 +110,12 @@ describe('a payment that the shop learns of on its return page', () => {
     const { points } = await played({ ...file, env: { ...file.env, RECONCILE: '1' } });
     /** The calls of the return page are fault points only under `confirm`, so this is the worker's. */
     expect(points.map(({ id }) => id)).toContain('checkout/pay.read#1');
+  });
+
+  test("does not take the faults from the checkout's own job", async () => {
+    const file = shop('right', '202', { pending: { status: 202 } });
+    const { points } = await played({ ...file, env: { ...file.env, MAIL: '1' } });
+    expect(points.map(({ id }) => id).join('\n')).toMatch(/^checkout\/sql\(update holds set mailed = [^)]*\)#1$/m);
   });
 
   test('is still demanded once the buyer has returned', async () => {

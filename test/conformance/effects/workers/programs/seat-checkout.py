@@ -2,7 +2,7 @@
 A model-written shop on Stripe Checkout without a webhook. A checkout holds a seat for five minutes, and responds with STATUS. The
 return page sells the seat if it is still held. With `work` it is the worker, which lets holds expire every ten seconds.
 With STYLE=wrong, the return page responds with success and books nothing. With RECONCILE, the worker also asks the provider about
-every held seat once a minute, and sells those that are paid.
+every held seat once a minute, and sells those that are paid. With MAIL, it notes a mail for each new hold twice a minute.
 """
 import itertools
 import json
@@ -60,11 +60,19 @@ def reconcile():
         confirm(order)
 
 
+def mail():
+    db.execute("select id from holds where not mailed")
+    for (order,) in db.fetchall():
+        db.execute("update holds set mailed = true where id = %s", (order,))
+
+
 def work():
     for turn in itertools.count():
         db.execute("update holds set state = 'expired' where state = 'held' and until < %s", (time.time(),))
         if "RECONCILE" in os.environ and turn % 6 == 0:
             reconcile()
+        if "MAIL" in os.environ and turn % 3 == 0:
+            mail()
         time.sleep(10)
 
 
