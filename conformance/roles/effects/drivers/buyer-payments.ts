@@ -3,7 +3,7 @@
  * such as that of its return page. Until that request is sent, the worker may know nothing of the payment.
  */
 import type { Violation } from '../check/check.ts';
-import { actionsBefore } from '../file/flows.ts';
+import { actionsBefore, isReturnPage } from '../file/flows.ts';
 import type { Action, Spec } from '../file/spec.ts';
 import { callsIn } from '../history/events.ts';
 import type { History } from '../history/history.ts';
@@ -41,9 +41,9 @@ function isAbout({ rule, name, order }: Violation, payment: Payment, { allOrNone
 /** The actions of this run that make or hold the payment: the tested one, those before it, and its return page. */
 function actionsThatLearnOf({ effect }: Payment, { spec, action: tested }: Run): readonly Action[] {
   if (tested === undefined) return [];
-  const isReturnPage = (action: Action) =>
-    action.after.includes(tested.name) && action.claims.get(effect) === tested.claims.get(effect);
-  const actionsOfRun = [...actionsBefore(tested, spec), tested, ...spec.actions.filter(isReturnPage)];
+  const nextActions = spec.actions.filter(({ after }) => after.includes(tested.name));
+  const returnPages = nextActions.filter((action) => isReturnPage(action, effect, tested.claims.get(effect)));
+  const actionsOfRun = [...actionsBefore(tested, spec), tested, ...returnPages];
   const makesOrHoldsIt = ({ claims }: Action) => claims.get(effect) === 'stands' || claims.get(effect) === 'held';
   return actionsOfRun.filter((action) => makesOrHoldsIt(action) && action.atMost !== 0);
 }

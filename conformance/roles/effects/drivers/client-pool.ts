@@ -6,7 +6,7 @@
  * The pool keeps each action that a customer sends as an `Attempt`. It also tells whose order a call to a provider is for.
  */
 import { preciseTime } from '../../../../io/clock.ts';
-import { actionsBefore, undoesAction } from '../file/flows.ts';
+import { actionsBefore, isReturnPage, undoesAction } from '../file/flows.ts';
 import { type Action, allowed, isFirst } from '../file/spec.ts';
 import { CLIENT, changesIn, type State } from '../history/events.ts';
 import type { Operation, Order } from '../history/history.ts';
@@ -243,10 +243,7 @@ export class ClientPool {
     attempt.ended ??= preciseTime();
   }
 
-  /**
-   * Without a webhook, a shop learns of a payment when the buyer comes back to its *return page*. In the file, that is a later
-   * action which makes the same effect. Each buyer who has paid sends it now, unless the fault `never-returns` is due.
-   */
+  /** Each buyer who has paid at a provider without a webhook now sends the return page, unless the fault `never-returns` is due. */
   async letBuyersReturn(): Promise<void> {
     const { spec, provider, faults, log } = this.context;
     provider.pages.letCustomersPay();
@@ -266,13 +263,12 @@ export class ClientPool {
     }
   }
 
-  /** The action that this buyer can send next, and that claims the state in which the payment is. */
+  /** The return page that this buyer can send next. */
   private returnPageFor(buyer: Customer, effect: string, state: State | string): Action | undefined {
     const { spec } = this.context;
     const hasSent = (action: Action) => this.attemptsOf(buyer, action).some(({ began }) => began !== undefined);
-    const isNext = (action: Action) =>
-      action.after.length > 0 && !hasSent(action) && actionsBefore(action, spec).every(hasSent);
-    return spec.actions.find((action) => action.claims.get(effect) === state && action.atMost !== 0 && isNext(action));
+    const isNext = (action: Action) => !hasSent(action) && actionsBefore(action, spec).every(hasSent);
+    return spec.actions.find((action) => isReturnPage(action, effect, state) && isNext(action));
   }
 
   /** A request names a customer by the order, by a value that only this customer has kept, or by the id of a payment of theirs. */

@@ -77,6 +77,13 @@ export function actionsBefore(action: Action, spec: Spec, path: readonly Action[
 export const undoesAction = (undo: Action, action: Action): boolean =>
   [...action.claims].some(([effect, state]) => state !== 'gone' && undo.claims.get(effect) === 'gone');
 
+/**
+ * Without a webhook, a shop learns of a payment when the buyer comes back to its *return page*. In the file, that is a later action
+ * which claims the state that the payment has.
+ */
+export const isReturnPage = (action: Action, effect: string, state: string | undefined): boolean =>
+  action.after.length > 0 && action.atMost !== 0 && action.claims.get(effect) === state;
+
 /** Whether the action may leave its work for later: to the file's worker, or behind a `pending` response that no webhook settles. */
 export function mayQueueJob({ routes }: Action, { worker, answers, services }: Spec): boolean {
   const mayBePending = (routes[0]?.pending ?? answers?.pending) !== undefined;

@@ -51,14 +51,19 @@ async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | und
   /** A buyer who has waited for the worker in vain may have come back too late. */
   if (actionWithOpenPayment !== undefined && !hasPassed(played) && part.skipsWaitForPayment !== true) {
     const promptRun = await playAction({ ...part, skipsWaitForPayment: true }, spec, play);
-    return promptRun && withLateViolations(promptRun, played, actionWithOpenPayment);
+    return (
+      promptRun &&
+      withLateViolations(promptRun, played, `after ${actionWithOpenPayment} for the worker to book a buyer's payment`)
+    );
   }
   const run = keepingWaitForUnseenJob(played, part);
   const { joblessActions = [] } = run;
   const awaitedInVain = joblessActions.find((name) => !part.joblessActions?.includes(name));
   if (awaitedInVain !== undefined) {
     const promptRun = await playAction({ ...part, joblessActions }, spec, play);
-    return promptRun && withLateViolations(promptRun, run, awaitedInVain);
+    return (
+      promptRun && withLateViolations(promptRun, run, `after ${awaitedInVain} for a job that the harness never saw`)
+    );
   }
   if (!doesNotWork(run)) return run;
   return (await playBeforeJob(part, spec, play)) ?? playAfterJob(part, run, play);
@@ -78,11 +83,11 @@ function keepingWaitForUnseenJob(run: Run, { action }: Part): Run {
  * A violation that shows only after the wait is a warning. A real client may wait as long. But the checker cannot tell a fault of the
  * program from a job that rightly refuses a late action, such as a cancel after its deadline.
  */
-function withLateViolations(promptRun: Run, lateRun: Run, awaited: string): Run {
+function withLateViolations(promptRun: Run, lateRun: Run, whenAndForWhat: string): Run {
   const lateCases = lateRun.broken.filter((id) => !promptRun.broken.includes(id));
   if (lateCases.length === 0 || doesNotWork(lateRun)) return promptRun;
   const warning = [
-    `${lateCases.join(', ')} failed in a run that waited after ${awaited} for a job that the harness never saw.`,
+    `${lateCases.join(', ')} failed in a run that waited ${whenAndForWhat}.`,
     'The result does not count this, since a late action may rightly have no effect.',
     'Check what the program does when a client is slow',
   ].join(' ');
