@@ -78,6 +78,20 @@ describe('a shop with a payment page', () => {
     expect(exitCode, text).toBe(0);
   });
 
+  it('also gets back a second buyer, whose checkout comes after the first one has returned', async () => {
+    const file = shop('mails-later');
+    const { exitCode, text, result } = await tested({
+      ...file,
+      ...returning,
+      ...only('rival'),
+      services: { ...file.services, mail: { env: 'MAIL_URL' } },
+      effects: { ...file.effects, receipt: { at: 'mail', do: 'POST /mails', optional: true } },
+      limits: { settleMs: 600 },
+    });
+    expect(exitCode, text).toBe(0);
+    expect(result.search?.levels[1]).toMatchObject({ failed: 0, notReached: 0 });
+  });
+
   it('loses the payment of that buyer, unless it takes webhooks too', async () => {
     const members = { ...returning, ...only('never-returns', 'repeat') };
     const { result, text } = await tested({ ...shop('right'), ...members });

@@ -178,7 +178,11 @@ export class ActionDriver implements Driver {
   private async awaitBackgroundWork(leastMs: number): Promise<void> {
     const { context, session, clients, meeting } = this;
     do {
-      if (meeting.unfinished !== undefined) await clients.carryOut(meeting.unfinished);
+      if (meeting.unfinished !== undefined) {
+        await clients.carryOut(meeting.unfinished);
+        /** The rival may have been the checkout of another buyer. */
+        await clients.letBuyersReturn();
+      }
       clients.acting = clients.customers;
       await session.deliveries.drain();
       await session.awaitWorker();

@@ -10,6 +10,7 @@ import { actionsBefore, isReturnPage, undoesAction } from '../file/flows.ts';
 import { type Action, allowed, isFirst } from '../file/spec.ts';
 import { CLIENT, changesIn, type State } from '../history/events.ts';
 import type { Operation, Order } from '../history/history.ts';
+import type { Thing } from '../provider/ledger.ts';
 import type { Call, Request } from '../provider/request.ts';
 import { type ClientOrder, orderOf } from './client-order.ts';
 import { Customer } from './customer.ts';
@@ -58,6 +59,8 @@ export class ClientPool {
   private readonly staff: Customer;
   /** What `subjectOf` has said for each call, so that it says the same when it is asked again. */
   private readonly subjects = new WeakMap<Request, string>();
+  /** The payments whose buyer has had the chance to come back to the return page. */
+  private readonly paymentsWithReturnDecided = new Set<Thing>();
 
   constructor(session: Session, records: RecordReader) {
     this.context = session.context;
@@ -243,11 +246,17 @@ export class ClientPool {
     attempt.ended ??= preciseTime();
   }
 
-  /** Each buyer who has paid at a provider without a webhook now sends the return page, unless the fault `never-returns` is due. */
+  /**
+   * Each buyer who has paid at a provider without a webhook now sends the return page, unless the fault `never-returns` is due. A
+   * further call concerns only the payments that have been made since.
+   */
   async letBuyersReturn(): Promise<void> {
     const { spec, provider, faults, log } = this.context;
     provider.pages.letCustomersPay();
-    for (const { effect, subject, state, call } of provider.pages.paid) {
+    const newPayments = provider.pages.paid.filter((payment) => !this.paymentsWithReturnDecided.has(payment));
+    for (const payment of newPayments) {
+      this.paymentsWithReturnDecided.add(payment);
+      const { effect, subject, state, call } = payment;
       const buyer = this.customers.find(({ name }) => name === subject);
       const hasWebhook = spec.services.some(({ name, webhook }) => name === call.effect.at && webhook !== undefined);
       if (buyer === undefined || hasWebhook) continue;

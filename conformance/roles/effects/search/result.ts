@@ -21,7 +21,7 @@ import { withJump } from './jumps.ts';
 import { isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOnLevel } from './levels.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import type { Run } from './run.ts';
-import { ONE_CONSUMER, TIMELESS } from './scope.ts';
+import { NO_JOB, ONE_CONSUMER, TIMELESS } from './scope.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -208,7 +208,10 @@ function timerWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
 /** The limitations of the plan, corrected by what the runs have shown. */
 function limitationsOf(plan: EffectsPlan, nodes: readonly Node<Run>[]): readonly string[] {
   const hasTwoConsumers = nodes.some(({ run }) => run.hasTwoConsumers);
-  const limitations = plan.limitations.filter((each) => each !== ONE_CONSUMER || !hasTwoConsumers);
+  const hasPointInJob = nodes.some(({ run }) => run.hasPointInJob);
+  const limitations = plan.limitations
+    .filter((each) => each !== ONE_CONSUMER || !hasTwoConsumers)
+    .filter((each) => each !== NO_JOB || !hasPointInJob);
   if (!nodes.some(({ run }) => run.hasBackground)) return limitations;
   /** A program that works in the background has timers, so the lack of a clock matters most, and moves to the front. */
   return [...limitations.filter((each) => each === TIMELESS), ...limitations.filter((each) => each !== TIMELESS)];

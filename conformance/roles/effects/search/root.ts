@@ -205,6 +205,7 @@ function joined(runs: readonly Run[]): Run | undefined {
       skipsWaitForPayment: runs.some(({ skipsWaitForPayment }) => skipsWaitForPayment),
       pollMs: Math.max(...runs.map(({ pollMs = 0 }) => pollMs)),
       workerStatements: runs.flatMap(({ workerStatements = [] }) => workerStatements),
+      hasPointInJob: runs.some(({ hasPointInJob }) => hasPointInJob),
       exercised: runs.flatMap(({ exercised = [] }) => exercised),
       writers: runs.flatMap(({ writers = [] }) => writers),
       idle: runs.flatMap(({ idle = [] }) => idle),

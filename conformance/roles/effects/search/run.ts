@@ -87,6 +87,8 @@ export const runSchema = playedSchema.extend({
   waitsForJob: z.boolean().optional(),
   /** The fault points at those statements of the worker that make no counted effect. A timer may have sent them. */
   workerStatements: z.array(z.string()).optional(),
+  /** A call that the worker has made for a job was a fault point. */
+  hasPointInJob: z.boolean().optional(),
   /** Two consumers were at work on jobs at the same time. */
   hasTwoConsumers: z.boolean().optional(),
   /** The program retried a call until its outage was over. */

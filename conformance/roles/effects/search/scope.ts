@@ -41,6 +41,9 @@ export const TIMELESS = 'timeouts, leases and expiry: no time passed, since the 
 export const ONE_CONSUMER =
   'a race between two consumers, which was not tried: the worker took one job at a time. If several instances may run, write "workers": 2';
 
+export const NO_JOB =
+  'faults at the worker: it made no call for a job while the harness waited. If a request queues a job, name its effect, or declare the response as "pending"';
+
 /** The lines under "Not seen". Those that matter most come first, since a report shows only a few. */
 function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): string[] {
   const { clock, worker, server, database, redis, actions, services, effects } = spec;
@@ -60,6 +63,7 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
   };
   /** Jobs depend on time, so with them the lack of a clock comes first. Without them it comes further down. */
   addIf(!hasClock && hasJobs, TIMELESS);
+  addIf(hasWorker && CAN_TELL_CALLERS, NO_JOB);
   addIf(hasWorker && (spec.workers ?? 1) < 2 && CAN_TELL_CALLERS, ONE_CONSUMER);
   addIf(hasWorker && !CAN_TELL_CALLERS, 'races with the worker: only Linux tells which calls are its own');
   addIf(!isContained, 'what else the program reached: it was not contained');

@@ -118,6 +118,7 @@ function workerFactsOf(context: RunContext, history: History): Partial<Run> {
   return {
     pollMs: queue.pollMs,
     waitsForJob: races.hasHeldJobInVain,
+    hasPointInJob: faults.injector.points.some((point) => faults.ofWorker.has(point.id) && !isAtPoll(point, context)),
     hasTwoConsumers: races.hasSeenTwoConsumers,
     workerStatements: [...faults.ofWorker].filter(isAtStatementWithoutEffect),
     ...(isFaultless && {

@@ -52,6 +52,18 @@ test("the job's statements get faults", async () => {
   expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.picked-once']);
 });
 
+test('a pass says so if the job began too late for any fault, and only then', async () => {
+  const notSeenBy = async (file: EffectsFile) => {
+    const { exitCode, text, result } = await tested(file, { only: 'repeat', depth: 1 });
+    expect(exitCode, text).toBe(0);
+    return result.unseen;
+  };
+  const announced = stock('right', { order: ORDER });
+  const unannounced = { ...stock('right', { order: { call: ORDER.call } }), env: { STYLE: 'right', STATUS: '200' } };
+  expect((await notSeenBy(unannounced))[0]).toMatch(/^faults at the worker: it made no call for a job/);
+  expect((await notSeenBy(announced)).join('\n')).not.toContain('faults at the worker');
+});
+
 test('an invariant that a job mends is awaited until a rare poll, whatever heartbeats come first', async () => {
   const file = stock('right', { order: ORDER });
   const always = { 'nothing-queued': { sql: "select id from orders where state = 'queued'" } };

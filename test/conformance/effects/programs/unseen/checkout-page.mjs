@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import http from 'node:http';
 
-const { MODE, DIR, PORT, STRIPE_URL } = process.env;
+const { MODE, DIR, PORT, STRIPE_URL, MAIL_URL } = process.env;
 const stripe = async (path, form, key) => {
   const answer = await fetch(
     STRIPE_URL + path,
@@ -12,6 +12,8 @@ const stripe = async (path, form, key) => {
   return answer.json();
 };
 const book = (session) => fs.writeFileSync(`${DIR}/${session.client_reference_id}.${session.id}`, '');
+const mailReceipt = ({ client_reference_id: order }) =>
+  fetch(`${MAIL_URL}/mails`, { method: 'POST', body: JSON.stringify({ order }) }).catch(() => {});
 const routes = {
   // With MODE=pays-again an order that is paid gets a new page, on which it can be paid again.
   async checkout({ order }) {
@@ -31,7 +33,9 @@ const routes = {
   async confirm({ id }) {
     const session = await stripe(`/v1/checkout/sessions/${id}`);
     if (session.payment_status !== 'paid') throw new Error('not paid');
+    const isBooked = routes.payments({}, session.client_reference_id).length > 0;
     book(session);
+    if (MODE === 'mails-later' && !isBooked) setTimeout(() => mailReceipt(session), 200);
     return { booked: true };
   },
   async events({ type, data }) {

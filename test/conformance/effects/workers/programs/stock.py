@@ -8,7 +8,7 @@ leaves nothing to do. A cancel always succeeds, and takes back the pick if there
 
 A reservation also responds with 202 and has no job. It lasts five seconds. A later order is accepted but never picked. A later
 collection is refused, or with STYLE=wrong picks an item without an order. With BEAT, the worker stamps a row every so many seconds.
-With CARRIER_URL, it buys a label for each pick.
+With CARRIER_URL, it buys a label for each pick. An order responds with STATUS, by default 202.
 """
 import os
 import sys
@@ -31,7 +31,7 @@ def has_lapsed(order):
 def queue(order):
     state = "lapsed" if has_lapsed(order) else "queued"
     db.execute("insert into orders values (%s, %s) on conflict do nothing", (order, state))
-    return 202
+    return int(os.environ.get("STATUS", 202))
 
 
 def pick_again(order):
