@@ -38,12 +38,17 @@ function isAbout({ rule, name, order }: Violation, payment: Payment, { allOrNone
   return name === payment.effect && order?.name === payment.order;
 }
 
-/** The actions of this run that make or hold the payment: the tested one, those before it, and its return page. */
+/** The actions of this run that make or hold the payment: the tested one, those before it, and the return page that follows them. */
 function actionsThatLearnOf({ effect }: Payment, { spec, action: tested }: Run): readonly Action[] {
   if (tested === undefined) return [];
-  const nextActions = spec.actions.filter(({ after }) => after.includes(tested.name));
-  const returnPages = nextActions.filter((action) => isReturnPage(action, effect, tested.claims.get(effect)));
-  const actionsOfRun = [...actionsBefore(tested, spec), tested, ...returnPages];
+  const planned = [...actionsBefore(tested, spec), tested];
+  const lastToClaim = planned.findLast(({ claims }) => claims.has(effect));
+  if (lastToClaim === undefined) return [];
+  const comesNext = (action: Action) =>
+    action.after.includes(lastToClaim.name) && actionsBefore(action, spec).every((each) => planned.includes(each));
+  const returnPages = spec.actions.filter(
+    (action) => comesNext(action) && isReturnPage(action, effect, lastToClaim.claims.get(effect)),
+  );
   const makesOrHoldsIt = ({ claims }: Action) => claims.get(effect) === 'stands' || claims.get(effect) === 'held';
-  return actionsOfRun.filter((action) => makesOrHoldsIt(action) && action.atMost !== 0);
+  return [...planned, ...returnPages].filter((action) => makesOrHoldsIt(action) && action.atMost !== 0);
 }

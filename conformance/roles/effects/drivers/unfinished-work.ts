@@ -50,7 +50,7 @@ function mayJobMendInvariant(violation: Violation, wait: Wait): boolean {
 
 /**
  * The latest request, if the wait after it is for a payment that a later request learns of. The worker may learn of it too, by
- * asking the provider. If it has not by the end of the wait, and the run fails, the run is made again without that wait.
+ * asking the provider. If it has not by the end of the wait, the run is made again without that wait.
  */
 export function requestWithOpenPayment(
   unfinished: readonly Violation[],

@@ -49,12 +49,11 @@ async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | und
   if (played === undefined) return undefined;
   const { actionWithOpenPayment } = played;
   /** A buyer who has waited for the worker in vain may have come back too late. */
-  if (actionWithOpenPayment !== undefined && !hasPassed(played) && part.skipsWaitForPayment !== true) {
+  if (actionWithOpenPayment !== undefined && part.skipsWaitForPayment !== true) {
     const promptRun = await playAction({ ...part, skipsWaitForPayment: true }, spec, play);
-    return (
-      promptRun &&
-      withLateViolations(promptRun, played, `after ${actionWithOpenPayment} for the worker to book a buyer's payment`)
-    );
+    if (promptRun === undefined) return undefined;
+    const wait = `after ${actionWithOpenPayment} for the worker to book a buyer's payment`;
+    if (!hasPassed(played) || takesOtherPath(promptRun, played)) return withLateViolations(promptRun, played, wait);
   }
   const run = keepingWaitForUnseenJob(played, part);
   const { joblessActions = [] } = run;
@@ -67,6 +66,17 @@ async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | und
   }
   if (!doesNotWork(run)) return run;
   return (await playBeforeJob(part, spec, play)) ?? playAfterJob(part, run, play);
+}
+
+/**
+ * Whether the program serves a prompt buyer with a write that a late one never gets, such as the sale of a seat that is still held.
+ * That write must get faults. Otherwise the late run is the better one, since its wait may have shown a job behind a rare poll.
+ */
+function takesOtherPath(promptRun: Run, lateRun: Run): boolean {
+  if (promptRun.unjudged !== null || doesNotWork(promptRun)) return false;
+  const lateWrites = [...Object.values(lateRun.deeds).flat(), ...(lateRun.polled ?? [])];
+  const promptWrites = Object.values(promptRun.deeds).flat();
+  return promptWrites.some((write) => !lateWrites.includes(write));
 }
 
 /**

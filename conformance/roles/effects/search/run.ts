@@ -77,7 +77,7 @@ export const runSchema = playedSchema.extend({
   joblessActions: z.array(z.string()).optional(),
   /** Only of the run without faults: the action after which it has waited in vain for the worker to book a buyer's payment. */
   actionWithOpenPayment: z.string().optional(),
-  /** Only of the run without faults: it had failed after such a wait, and was made again without it. */
+  /** Only of the run without faults: such a wait had changed its outcome, so it was made again without it. */
   skipsWaitForPayment: z.boolean().optional(),
   /** Only of a run without faults that has failed: the action just before the one that was refused. */
   actionBeforeRefusal: z.string().optional(),

@@ -118,6 +118,28 @@ describe('a payment that the shop learns of on its return page', () => {
     expect(points.map(({ id }) => id).join('\n')).toMatch(/^checkout\/sql\(update holds set mailed = [^)]*\)#1$/m);
   });
 
+  test('is not blamed in the run of another action that follows the checkout', async () => {
+    const file = shop('right', '200');
+    const meal = { call: 'POST /meal/{order}', after: 'checkout' };
+    const { skipsWaitForPayment } = await played({ ...file, actions: { ...file.actions, meal } });
+    expect(skipsWaitForPayment).toBe(true);
+  });
+
+  test('gets faults on the path of a prompt buyer, although a late buyer is served too', async () => {
+    const file = { ...shop('right', '200'), env: { STYLE: 'split', STATUS: '200', RESEAT: '1' } };
+    const { result, text } = await tested(file, { only: 'kill-after', depth: 1 });
+    expect(failedIn(result), text).toEqual(['EFFECT-ACK.pay']);
+  });
+
+  test('is named in the warning about a violation that only a late buyer meets', async () => {
+    const file = shop('right', '200');
+    const always = { 'same-seat': { sql: 'select id from holds where until is null' } };
+    const { warnings } = await played({ ...file, always, env: { ...file.env, RESEAT: '1' } });
+    expect(warnings.join()).toContain(
+      "EFFECT-INVARIANT.same-seat failed in a run that waited after checkout for the worker to book a buyer's payment",
+    );
+  });
+
   test('is still demanded once the buyer has returned', async () => {
     const { result, text } = await tested(shop('wrong', '200'), { only: 'repeat', depth: 1 });
     expect(failedIn(result), text).toEqual(['EFFECT-ACK.pay']);

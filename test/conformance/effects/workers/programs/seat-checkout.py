@@ -3,6 +3,8 @@ A model-written shop on Stripe Checkout without a webhook. A checkout holds a se
 return page sells the seat if it is still held. With `work` it is the worker, which lets holds expire every ten seconds.
 With STYLE=wrong, the return page responds with success and books nothing. With RECONCILE, the worker also asks the provider about
 every held seat once a minute, and sells those that are paid. With MAIL, it notes a mail for each new hold twice a minute.
+With RESEAT, a buyer whose hold has expired gets another seat. With STYLE=split, the sale of a held seat takes two transactions, and a
+repeat after the first responds with success. The choice of a meal always succeeds.
 """
 import itertools
 import json
@@ -43,6 +45,14 @@ def confirm(order):
         return 402
     if os.environ["STYLE"] == "wrong":
         return 200
+    if "RESEAT" in os.environ:
+        db.execute("update holds set state = 'sold', until = null where id = %s and state = 'expired'", (order,))
+        if db.rowcount > 0:
+            return 200
+    if os.environ["STYLE"] == "split":
+        db.execute("update holds set state = 'selling' where id = %s and state = 'held'", (order,))
+        if db.rowcount == 0:
+            return 200
     db.execute("update holds set state = 'sold' where id = %s and state <> 'expired'", (order,))
     return 200 if db.rowcount > 0 else 410
 
@@ -50,7 +60,7 @@ def confirm(order):
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         _, action, order = self.path.split("/")
-        self.send_response({"checkout": checkout, "confirm": confirm}[action](order))
+        self.send_response({"checkout": checkout, "confirm": confirm, "meal": lambda _: 200}[action](order))
         self.end_headers()
 
 
