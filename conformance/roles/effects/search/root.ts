@@ -39,44 +39,59 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
 
 const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
 
-/**
- * The run of one action. If it has waited for a job that never came, it is made again without that wait, in which holds may have
- * expired, and which would be taken for the interval of the polls. If an action is refused, it may only have come too late or too
- * early for a job.
- */
+/** The run of one action. A buyer who has waited for the worker in vain may have come back too late, so a prompt one is tried too. */
 async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const played = await play(part);
   if (played === undefined) return undefined;
-  const { actionWithOpenPayment } = played;
-  /** A buyer who has waited for the worker in vain may have come back too late. */
-  if (actionWithOpenPayment !== undefined && part.skipsWaitForPayment !== true) {
-    const promptRun = await playAction({ ...part, skipsWaitForPayment: true }, spec, play);
-    if (promptRun === undefined) return undefined;
-    const wait = `after ${actionWithOpenPayment} for the worker to book a buyer's payment`;
-    if (!hasPassed(played) || takesOtherPath(promptRun, played)) return withLateViolations(promptRun, played, wait);
-  }
+  const { actionWithOpenPayment: checkout } = played;
+  if (checkout === undefined || part.skipsWaitForPayment === true)
+    return withRightWaitsForJobs(played, part, spec, play);
+
+  const promptRun = await playAction({ ...part, skipsWaitForPayment: true }, spec, play);
+  if (promptRun === undefined) return undefined;
+  const missedWrite = writeOnlyForPromptBuyer(promptRun, played);
+  const isPromptRunBetter = missedWrite !== undefined && !losesPromisedJob(promptRun, played, checkout);
+  if (!hasPassed(played) || isPromptRunBetter)
+    return withLateViolations(promptRun, played, `after ${checkout} for the worker to book a buyer's payment`);
+  const warnings = missedWrite === undefined ? [] : [untestedWriteText(missedWrite, checkout)];
+  return withRightWaitsForJobs({ ...played, warnings: [...played.warnings, ...warnings] }, part, spec, play);
+}
+
+/** A write with which the program serves a prompt buyer and not a late one, such as the sale of a seat that is still held. */
+function writeOnlyForPromptBuyer(promptRun: Run, lateRun: Run): string | undefined {
+  if (promptRun.unjudged !== null || doesNotWork(promptRun)) return undefined;
+  const lateWrites = [...Object.values(lateRun.deeds).flat(), ...(lateRun.polled ?? [])];
+  const promptWrites = Object.values(promptRun.deeds).flat();
+  return promptWrites.find((write) => !lateWrites.includes(write));
+}
+
+/** Whether the response of the checkout has promised a job, and only the long wait has shown one, as behind a rare poll. */
+function losesPromisedJob(promptRun: Run, lateRun: Run, checkout: string): boolean {
+  const hasLateRunSeenJob = (lateRun.pollMs ?? 0) > 0;
+  return hasLateRunSeenJob && promptRun.joblessActions?.includes(checkout) === true;
+}
+
+const untestedWriteText = (write: string, checkout: string): string =>
+  [
+    `the path of a prompt buyer got no faults, since the harness waited long for the job of ${checkout}. Only on that path, ${write}.`,
+    'To test it too, let the worker poll every few seconds under test',
+  ].join(' ');
+
+/**
+ * If the run has waited for a job that never came, it is made again without that wait, in which holds may have expired, and which
+ * would be taken for the interval of the polls. If an action is refused, it may only have come too late or too early for a job.
+ */
+async function withRightWaitsForJobs(played: Run, part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const run = keepingWaitForUnseenJob(played, part);
   const { joblessActions = [] } = run;
   const awaitedInVain = joblessActions.find((name) => !part.joblessActions?.includes(name));
   if (awaitedInVain !== undefined) {
     const promptRun = await playAction({ ...part, joblessActions }, spec, play);
-    return (
-      promptRun && withLateViolations(promptRun, run, `after ${awaitedInVain} for a job that the harness never saw`)
-    );
+    const wait = `after ${awaitedInVain} for a job that the harness never saw`;
+    return promptRun && withLateViolations(promptRun, run, wait);
   }
   if (!doesNotWork(run)) return run;
   return (await playBeforeJob(part, spec, play)) ?? playAfterJob(part, run, play);
-}
-
-/**
- * Whether the program serves a prompt buyer with a write that a late one never gets, such as the sale of a seat that is still held.
- * That write must get faults. Otherwise the late run is the better one, since its wait may have shown a job behind a rare poll.
- */
-function takesOtherPath(promptRun: Run, lateRun: Run): boolean {
-  if (promptRun.unjudged !== null || doesNotWork(promptRun)) return false;
-  const lateWrites = [...Object.values(lateRun.deeds).flat(), ...(lateRun.polled ?? [])];
-  const promptWrites = Object.values(promptRun.deeds).flat();
-  return promptWrites.some((write) => !lateWrites.includes(write));
 }
 
 /**

@@ -42,7 +42,7 @@ export const ONE_CONSUMER =
   'a race between two consumers, which was not tried: the worker took one job at a time. If several instances may run, write "workers": 2';
 
 export const NO_JOB =
-  'faults at the worker: it made no call for a job while the harness waited. If a request queues a job, name its effect, or declare the response as "pending"';
+  'faults at the worker: while it waited, the harness saw only polls of it, or nothing. docs/workers.md says when a job is waited for';
 
 /** The lines under "Not seen". Those that matter most come first, since a report shows only a few. */
 function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): string[] {

@@ -60,7 +60,7 @@ test('a pass says so if the job began too late for any fault, and only then', as
   };
   const announced = stock('right', { order: ORDER });
   const unannounced = { ...stock('right', { order: { call: ORDER.call } }), env: { STYLE: 'right', STATUS: '200' } };
-  expect((await notSeenBy(unannounced))[0]).toMatch(/^faults at the worker: it made no call for a job/);
+  expect((await notSeenBy(unannounced))[0]).toMatch(/^faults at the worker: .* only polls of it/);
   expect((await notSeenBy(announced)).join('\n')).not.toContain('faults at the worker');
 });
 

@@ -114,7 +114,7 @@ describe('a payment that the shop learns of on its return page', () => {
 
   test("does not take the faults from the checkout's own job", async () => {
     const file = shop('right', '202', { pending: { status: 202 } });
-    const { points } = await played({ ...file, env: { ...file.env, MAIL: '1' } });
+    const { points } = await played({ ...file, env: { ...file.env, MAIL: '30' } });
     expect(points.map(({ id }) => id).join('\n')).toMatch(/^checkout\/sql\(update holds set mailed = [^)]*\)#1$/m);
   });
 
@@ -129,6 +129,25 @@ describe('a payment that the shop learns of on its return page', () => {
     const file = { ...shop('right', '200'), env: { STYLE: 'split', STATUS: '200', RESEAT: '1' } };
     const { result, text } = await tested(file, { only: 'kill-after', depth: 1 });
     expect(failedIn(result), text).toEqual(['EFFECT-ACK.pay']);
+  });
+
+  test('keeps the faults of a promised job behind a rare poll, and says how to test the prompt buyer too', async () => {
+    const file = shop('right', '202', { pending: { status: 202 } });
+    async function withPollEvery(MAIL: string) {
+      const { points, warnings } = await played({ ...file, env: { ...file.env, MAIL, RESEAT: '1' } });
+      const has = (text: string) => points.some(({ id }) => id.startsWith(text));
+      return {
+        hasMail: has('checkout/sql(update holds set mailed'),
+        hasPromptSale: has('confirm/sql(update holds set state = ? where id = ? and state <> ?)'),
+        warnings: warnings.join(),
+      };
+    }
+    expect(await withPollEvery('180')).toEqual({
+      hasMail: true,
+      hasPromptSale: false,
+      warnings: expect.stringMatching(/path of a prompt buyer got no faults.*poll every few seconds/),
+    });
+    expect(await withPollEvery('10')).toEqual({ hasMail: true, hasPromptSale: true, warnings: '' });
   });
 
   test('is named in the warning about a violation that only a late buyer meets', async () => {

@@ -2,7 +2,7 @@
 A model-written shop on Stripe Checkout without a webhook. A checkout holds a seat for five minutes, and responds with STATUS. The
 return page sells the seat if it is still held. With `work` it is the worker, which lets holds expire every ten seconds.
 With STYLE=wrong, the return page responds with success and books nothing. With RECONCILE, the worker also asks the provider about
-every held seat once a minute, and sells those that are paid. With MAIL, it notes a mail for each new hold twice a minute.
+every held seat once a minute, and sells those that are paid. With MAIL, it notes a mail for each new hold every MAIL seconds.
 With RESEAT, a buyer whose hold has expired gets another seat. With STYLE=split, the sale of a held seat takes two transactions, and a
 repeat after the first responds with success. The choice of a meal always succeeds.
 """
@@ -81,7 +81,7 @@ def work():
         db.execute("update holds set state = 'expired' where state = 'held' and until < %s", (time.time(),))
         if "RECONCILE" in os.environ and turn % 6 == 0:
             reconcile()
-        if "MAIL" in os.environ and turn % 3 == 0:
+        if "MAIL" in os.environ and turn * 10 % int(os.environ["MAIL"]) == 0:
             mail()
         time.sleep(10)
 
