@@ -1,9 +1,9 @@
-/** The two levels of checks: `.ci/run` replays what is known, and `.ci/full` searches anew. */
+/** What `.ci/run` leaves to `.ci/full`, in a test file that both run. test/search.ts has what `.ci/full` leaves to `.ci/search`. */
 
 import { describe, test } from 'vitest';
 
-/** Set by `.ci/full`. */
-export const IS_FULL: boolean = process.env.CHECKS === 'full';
+/** `.ci/full` and `.ci/search` set CHECKS. */
+export const IS_FULL: boolean = process.env.CHECKS === 'full' || process.env.CHECKS === 'search';
 
 /** What a test does on every change, and what it does in `.ci/full`. */
 export const byLevel = <T>({ run, full }: { readonly run: T; readonly full: T }): T => (IS_FULL ? full : run);

@@ -1,12 +1,9 @@
-/**
- * One seed for all laws, so that a red run is red again. `FAST_CHECK_SEED=random npm test` explores; a failure prints the
- * seed and path that repeat it.
- */
+/** All property tests share one seed, so that a test that has failed fails again. Only `.ci/search` varies it. */
 import fc from 'fast-check';
 import { keepCertificatesForNpm } from './installed.ts';
+import { seedOr } from './search.ts';
 
-const chosen = process.env.FAST_CHECK_SEED;
-if (chosen !== 'random') fc.configureGlobal({ seed: Number(chosen ?? 20_261_201) });
+fc.configureGlobal({ seed: seedOr(20_261_201) });
 
 keepCertificatesForNpm();
 

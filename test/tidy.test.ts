@@ -49,7 +49,7 @@ const LONG: Readonly<Record<string, string>> = {
 };
 
 /** Programs of blind trials are kept as the model wrote them. */
-const MODEL_WRITTEN = /^test\/(conformance|vendor)\/\w+\/model-written\//;
+const MODEL_WRITTEN = /^test\/corpus\//;
 
 const BANNED = [
   /\bMath\.random\b/,

@@ -1,8 +1,8 @@
 /** What the tests leave out, and the tables of faulty delegators, agents and orchestrators. `npm run pages:faults` writes the page. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import BLIND_HOOKS from '../vendor/blind/expected.json' with { type: 'json' };
-import REPORTED_HOOKS from '../vendor/blind/model-written/expected.json' with { type: 'json' };
+import BLIND_HOOKS from '../corpus/hooks/blind/expected.json' with { type: 'json' };
+import REPORTED_HOOKS from '../corpus/hooks/reported/expected.json' with { type: 'json' };
 import { EXPECTED as AGENT_MUTANTS } from './agent/expected.ts';
 import { EXPECTED as DELEGATOR_MUTANTS } from './delegator/expected.ts';
 import type { Expected } from './kills.ts';
@@ -28,9 +28,7 @@ test('the list of what is left out names only faults that exist', () => {
     ...SINK_BATCHES.flatMap((batch) => faultsOf(batch).map(({ name }) => `sink/${batch}/${name}`)),
     ...REPORTED_HOOKS.map(({ name }) => `hooks/reported/${name}`),
     ...BLIND_HOOKS.map(({ name }) => `hooks/blind/${name}`),
-    ...readdirSync(new URL('effects/model-written/timeouts', import.meta.url)).map(
-      (name) => `effects/timeouts/${name}`,
-    ),
+    ...readdirSync(new URL('../corpus/effects/timeouts', import.meta.url)).map((name) => `effects/timeouts/${name}`),
     ...searched.flatMap(([role, rows]) => rows.map(({ mutant }) => `${role}/${SEARCH_ALONE}/${mutant}`)),
   ];
   expect(Object.keys(LEFT_OUT).filter((fault) => !known.includes(fault))).toEqual([]);
@@ -57,7 +55,7 @@ test('docs/generated/faults.md has the recorded results', async () => {
 
 ## Model-written programs that may pass
 
-[figures.md](../figures.md) has the blind trials. The tests catch every fault in \`test/conformance/*/model-written/\` again,
+[figures.md](../figures.md) has the blind trials. The tests catch every fault in \`test/corpus/\` again,
 except these ${ofPrograms.length}:
 
 ${withReasons(ofPrograms)}

@@ -1,11 +1,11 @@
 /**
- * Delegators, agents and orchestrators that a model wrote. A batch is a folder `ROLE/model-written/NAME` with one
+ * Delegators, agents and orchestrators that a model wrote. A batch is a folder `test/corpus/ROLE/NAME` with one
  * program, whose first argument selects a fault or a design, and with the model's label for each.
  */
+
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Role } from '../../conformance/role.ts';
 import { AGENT } from '../../conformance/roles/agent/role.ts';
 import { DELEGATOR } from '../../conformance/roles/delegator/role.ts';
@@ -13,6 +13,7 @@ import { SAGA } from '../../conformance/roles/saga/role.ts';
 import { targetNamed } from '../../conformance/runner/named-target.ts';
 import { runSuite, type SuiteOptions } from '../../conformance/runner/suite.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
+import { inCorpus } from '../corpus.ts';
 import { freePort } from '../free-port.ts';
 import { QUICK_START } from '../quick-start.ts';
 
@@ -36,7 +37,7 @@ export type Results = Record<string, Readonly<Record<string, readonly string[]>>
 export type ResultsFile = 'first-run.json' | 'caught-by.json';
 
 export const BATCHES: readonly Batch[] = [DELEGATOR, AGENT, SAGA].flatMap((role) => {
-  const all = fileURLToPath(new URL(`${role.name}/model-written`, import.meta.url));
+  const all = inCorpus(role.name);
   const names = readdirSync(all).filter((name) => existsSync(join(all, name, 'expected.json')));
   return names.map((name) => {
     const folder = join(all, name);

@@ -1,16 +1,17 @@
 /**
- * The batches of blind trials that are played as a user would, from a command. A folder `ROLE/model-written/BATCH` has
+ * The batches of blind trials that are played as a user would, from a command. A folder `test/corpus/ROLE/BATCH` has
  * - one program, whose first argument selects a fault or a design, and `programs.json` with the model's labels;
  * - `first-run.json`: the clauses that the first run found broken, or why it gave no verdict;
  * - `caught-by.json`: the case or the schedule that catches each fault today, or that once blamed a right design.
  */
+
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { type Conformance, runConformance } from '../../runs/library/conformance.ts';
 import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
 import type { RoleName } from '../../runs/library/target.ts';
+import { inCorpus } from '../corpus.ts';
 import { freePort } from '../free-port.ts';
 import { QUICK_START } from '../quick-start.ts';
 
@@ -28,8 +29,7 @@ export type Catch = { readonly clause: string } & (
   | { readonly scenario: unknown; readonly steps: readonly object[] }
 );
 
-const pathOf = (batch: string, file: string): string =>
-  fileURLToPath(new URL(`${batch.replace('/', '/model-written/')}/${file}`, import.meta.url));
+const pathOf = (batch: string, file: string): string => inCorpus(`${batch}/${file}`);
 
 export const PROGRAMS: readonly Program[] = (['sink', 'coordinator', 'saga', 'delegator', 'agent'] as const).flatMap(
   (role) =>

@@ -32,7 +32,7 @@ describe.each(GIVEN)('%s', (file, twin, what, falls) => {
 
 /** By a model that knew only the pages and `--help`: the claims that each breaks, written down before the first run; none: it is right. */
 const LABELS: Readonly<Record<string, readonly string[]>> = JSON.parse(
-  readFileSync(new URL('model-written/expected.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('../corpus/drafts/designs/expected.json', import.meta.url), 'utf8'),
 );
 /** Where another claim falls than the label says, with the reason. */
 const NOTICED_ELSEWHERE: Readonly<Record<string, ClaimName>> = {
@@ -42,7 +42,7 @@ const NOTICED_ELSEWHERE: Readonly<Record<string, ClaimName>> = {
 
 describe('model-written designs', () => {
   test.each(Object.entries(LABELS))('%s breaks %j', (name, expected) => {
-    const draft = draftOf(`model-written/${name}`);
+    const draft = draftOf(`../corpus/drafts/designs/${name}`);
     const few = simulated(draft, 1_000);
     if (expected.length === 0) return expect(few.violated).toEqual([]);
     const claims = [NOTICED_ELSEWHERE[name] ?? expected].flat();

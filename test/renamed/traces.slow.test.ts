@@ -1,8 +1,10 @@
 /** A trace or journal that is red stays red if one use of a name in it is renamed to a name that it lacks. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { exitCode, exitCodeOfRecovery } from '../../runs/exit-code.ts';
 import type { TraceCheckOptions } from '../../sims/traces/trace-check.ts';
+import { inCorpus } from '../corpus.ts';
 import { byLevel } from '../level.ts';
 import { ENDED, journalOf, seen, lines as shipped } from '../sims/recovery/journal-words.ts';
 import { checked, fileOf } from '../sims/traces/words.ts';
@@ -10,10 +12,10 @@ import { expectNoneGreen, memberOf, type Renaming, renamed, renamingsOf, usesIn 
 
 const DRAWS = byLevel({ run: 400, full: 5_000 });
 
-const read = (file: string): string => readFileSync(new URL(`../sims/traces/${file}`, import.meta.url), 'utf8');
+const read = (file: string): string => readFileSync(inCorpus(`traces/${file}`), 'utf8');
 const parsed = (lines: readonly string[]): readonly object[] => lines.map((line) => JSON.parse(line));
 
-const TRACES = ['model-written', 'reported', 'relatives'].flatMap((folder) => {
+const TRACES = ['blind', 'reported', 'relatives'].flatMap((folder) => {
   const all: Record<string, TraceCheckOptions & { violated?: unknown }> = JSON.parse(read(`${folder}/expected.json`));
   return Object.entries(all)
     .filter(([, { violated }]) => violated !== undefined)

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { inCorpus } from '../../corpus.ts';
 
 export interface Fault {
   readonly id: string;
@@ -9,7 +10,7 @@ export interface Fault {
   readonly cause: string;
 }
 
-export const faults = JSON.parse(readFileSync(new URL('faults.json', import.meta.url), 'utf8')) as readonly Fault[];
+export const faults = JSON.parse(readFileSync(inCorpus('advice/faults.json'), 'utf8')) as readonly Fault[];
 
 export const textOf = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 

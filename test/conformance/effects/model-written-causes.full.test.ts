@@ -1,14 +1,16 @@
-/** The reports of the failures in model-written/causes/, causes-2/ and causes-3/, whose expected.json have the true causes. */
+/** The reports of the failures in test/corpus/effects/causes/, causes-2/ and causes-3/, whose expected.json have the true causes. */
+
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { testEffects } from '../../../runs/library/effects.ts';
+import { inCorpus } from '../../corpus.ts';
 import { flat, tester } from './tested.ts';
 
 const { written } = tester();
 
 async function reportOf(program: string, batch = 'causes'): Promise<string> {
-  const at = (name: string) => fileURLToPath(new URL(`model-written/${batch}/${program}/${name}`, import.meta.url));
+  const at = (name: string) => inCorpus(`effects/${batch}/${program}/${name}`);
   const { exitCode, text } = await testEffects(at('effects.yaml'), { schedule: at('failure.json'), yesSandbox: true });
   expect(exitCode, text).toBe(1);
   return flat(text);
@@ -50,7 +52,7 @@ test.each([
 });
 
 test('without a key, a refusal after a kill may mean "done already", so the money that stands is a warning', async () => {
-  const cwd = fileURLToPath(new URL('model-written/causes/16', import.meta.url));
+  const cwd = fileURLToPath(new URL('../../corpus/effects/causes/16', import.meta.url));
   const file = readFileSync(`${cwd}/effects.yaml`, 'utf8').replace(/^key: .*/m, `cwd: ${JSON.stringify(cwd)}`);
   const { exitCode, text } = await testEffects(written(file, 'keyless.yaml'), {
     only: 'kill-after',
@@ -104,7 +106,7 @@ test.each([
 });
 
 test('an event that was handled comes again after a later action', async () => {
-  const file = fileURLToPath(new URL('model-written/causes-2/10/first.effects.yaml', import.meta.url));
+  const file = fileURLToPath(new URL('../../corpus/effects/causes-2/10/first.effects.yaml', import.meta.url));
   const { text } = await testEffects(file, { only: 'webhook-twice', depth: 1, yesSandbox: true });
   expect(flat(text)).toMatch(
     /Cause webhook#2 payment.done ran "UPDATE orders.* Faults webhook-twice at cancel\/api earlier/,
@@ -112,7 +114,7 @@ test('an event that was handled comes again after a later action', async () => {
 });
 
 test('after a pending answer, the sign that is proposed for an unknown one is what tells of a failure', async () => {
-  const cwd = fileURLToPath(new URL('model-written/causes-2/03', import.meta.url));
+  const cwd = fileURLToPath(new URL('../../corpus/effects/causes-2/03', import.meta.url));
   const file = readFileSync(`${cwd}/effects.yaml`, 'utf8').replace(/done: .*/, 'pending: { /status: queued }');
   const { text } = await testEffects(written(`${file}cwd: ${JSON.stringify(cwd)}`, 'pending.yaml'), {
     schedule: `${cwd}/failure.json`,
@@ -150,7 +152,7 @@ test.each([
 });
 
 test.each(['10', '12'])('webhook-late alone brings the event of %s after the next action', async (program) => {
-  const file = fileURLToPath(new URL(`model-written/causes-3/${program}/first.effects.yaml`, import.meta.url));
+  const file = inCorpus(`effects/causes-3/${program}/first.effects.yaml`);
   const { text } = await testEffects(file, { only: 'webhook-late', depth: 1, yesSandbox: true });
   expect(flat(text)).toMatch(/Faults followed at activate\/answer and the late webhook of/);
 });

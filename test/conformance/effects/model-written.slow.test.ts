@@ -11,7 +11,7 @@ interface Caught {
   readonly steps?: readonly object[];
 }
 
-const FOLDER = fileURLToPath(new URL('model-written', import.meta.url));
+const FOLDER = fileURLToPath(new URL('../../corpus/effects', import.meta.url));
 const firstRun: Record<string, Record<string, Caught>> = JSON.parse(
   readFileSync(join(FOLDER, 'first-run.json'), 'utf8'),
 );

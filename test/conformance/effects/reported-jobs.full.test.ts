@@ -6,7 +6,7 @@ import { type EffectsOptions, type EffectsTested, testEffects } from '../../../r
 import { failedIn, flat, tester } from './tested.ts';
 import { firstRunOf } from './twins.ts';
 
-const JOBS = fileURLToPath(new URL('model-written/jobs', import.meta.url));
+const JOBS = fileURLToPath(new URL('../../corpus/effects/jobs', import.meta.url));
 
 /** The first file of this program counts three batches as one effect, so it cannot judge the twin. */
 const WRONG_FILE = 'campaign-done';

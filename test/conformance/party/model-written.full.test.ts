@@ -16,7 +16,7 @@ interface Program {
   readonly label: 'right' | 'wrong';
 }
 
-const BATCH = fileURLToPath(new URL('model-written', import.meta.url));
+const BATCH = fileURLToPath(new URL('../../corpus/party', import.meta.url));
 const programs: readonly Program[] = JSON.parse(readFileSync(join(BATCH, 'expected.json'), 'utf8')).programs;
 
 /**

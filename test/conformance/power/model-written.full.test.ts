@@ -10,7 +10,7 @@ type Expectation = { readonly program: string } & (
   | { readonly is: 'wrong'; readonly names: string }
 );
 
-const inBatch = (path: string): string => inRepository(`test/conformance/power/model-written/${path}`);
+const inBatch = (path: string): string => inRepository(`test/corpus/power/${path}`);
 const PROGRAMS: readonly Expectation[] = JSON.parse(readFileSync(inBatch('expectations.json'), 'utf8')).programs;
 
 /** They lose nothing where the first sync of a file stores its name, so they pass, and are told what that rests on. */

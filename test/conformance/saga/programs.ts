@@ -12,7 +12,7 @@ export interface Program {
 }
 
 export const pathOf = (...parts: readonly string[]): string =>
-  join(fileURLToPath(new URL('model-written', import.meta.url)), ...parts);
+  join(fileURLToPath(new URL('../../corpus/saga', import.meta.url)), ...parts);
 
 const readJson = <Value>(...parts: readonly string[]): Value => JSON.parse(readFileSync(pathOf(...parts), 'utf8'));
 

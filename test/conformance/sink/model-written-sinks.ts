@@ -1,11 +1,11 @@
-/** Model-written sinks: batches in `model-written/`, each with its faults, its right designs, and what must notice a fault. */
+/** Model-written sinks: batches in `test/corpus/sink/`, each with its faults, its right designs, and what must notice a fault. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { CreateTarget } from '../../../conformance/process/targets/in-process.ts';
 import { property } from '../../../properties/registry.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 
-const FOLDER = new URL('model-written/', import.meta.url);
+const FOLDER = new URL('../../corpus/sink/', import.meta.url);
 
 export interface LabelledFault {
   readonly name: string;

@@ -1,4 +1,4 @@
-/** Writes which case catches which model-written fault (`model-written/caught-by.json`), and names those that none does. */
+/** Writes which case catches which model-written fault (`test/corpus/sink/caught-by.json`), and names those that none does. */
 import { writeFileSync } from 'node:fs';
 import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
@@ -28,6 +28,6 @@ for (const batch of BATCHES) {
     else ofBatch[fault.name] = first.id;
   }
 }
-writeFileSync(new URL('model-written/caught-by.json', import.meta.url), `${JSON.stringify(caught, null, 2)}\n`);
+writeFileSync(new URL('../../corpus/sink/caught-by.json', import.meta.url), `${JSON.stringify(caught, null, 2)}\n`);
 process.stdout.write(`missed: ${missed.join(', ') || 'none'}\n`);
 process.exit(0);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { verify } from '../../../index.ts';
 
-const pathOf = (name: string) => new URL(`model-written/${name}`, import.meta.url);
+const pathOf = (name: string) => new URL(`../../corpus/systems/${name}`, import.meta.url);
 const LABELS: Record<string, { right: boolean }> = JSON.parse(readFileSync(pathOf('expected.json'), 'utf8'));
 const verified = async (name: string) => verify((await import(pathOf(`${name}.mjs`).pathname)).default);
 const [REFUSED, BLAMED] = ['04-hold-timer-id', '26-one-clock-two-timers'];

@@ -107,7 +107,7 @@ const ROWS: readonly Row[] = [
     ...['M-14', 'M-17', 'M-20', 'M-30', 'M-49'].map((id): Row => [`reference+${id}`, 'refusal', plainAct(3)]),
     ['unbounded/three-votes', 'none', plainAct(4)],
     ['unbounded/third-crash', 'child-crash=4', plainAct(2)],
-    ['model-written/log-checks-votes', 'usual,refusal', plainAct(2)],
+    ['../corpus/drafts/designs/log-checks-votes', 'usual,refusal', plainAct(2)],
     ...['precommit', 'lease', 'read-only-vote', 'last-resource-commit'].map(
       (name): Row => [`../../examples/drafts/${name}`, 'refusal', plainAct(3)],
     ),

@@ -77,7 +77,14 @@ test.each(DELEGATION_MUTATIONS)('gate-reference+$id', ({ id, example = 'purchase
   ).toEqual([]);
 });
 
-const FILES = ['blind', 'changes', 'given', 'model-written', 'unbounded', '../../examples/drafts']
+const FILES = [
+  '../corpus/drafts/blind',
+  '../corpus/drafts/designs',
+  'changes',
+  'given',
+  'unbounded',
+  '../../examples/drafts',
+]
   .flatMap((folder) =>
     readdirSync(new URL(`../../drafts/${folder}`, import.meta.url)).map((name) => `${folder}/${name}`),
   )
@@ -99,7 +106,7 @@ test('draft files', () => {
   expect(Object.keys(right).length).toBeGreaterThanOrEqual(30);
   /** Neither claims Theorem 1. */
   expect(Object.keys(right).filter((file) => !right[file])).toEqual([
-    'model-written/saga-decides-once.ts',
+    '../corpus/drafts/designs/saga-decides-once.ts',
     '../../examples/drafts/try-confirm-cancel.ts',
   ]);
 });

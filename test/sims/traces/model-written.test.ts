@@ -1,9 +1,10 @@
 /**
- * `model-written/`: traces by a model that had read the documentation only, of what goes wrong in shops, banks and sagas, and of histories that
+ * The folders of test/corpus/traces. `blind/`: traces by a model that had read the documentation only, of what goes wrong in shops, banks and sagas, and of histories that
  * are odd and right. `reported/`: public failures, model-written from the report alone; `-right` is how it should
  * have gone. `relatives/`: other handles, lists that change, a log that forgets, refunds in part, and words without facts.
  * A trace has all lines of a sort or none (docs/traces.md), so a right one stays right without any of them.
  */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ObservationType } from '../../../model/observation.ts';
@@ -11,6 +12,7 @@ import type { PropertyId } from '../../../properties/property.ts';
 import type { TraceResult } from '../../../properties/results/trace-result.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
 import type { TraceCheckOptions } from '../../../sims/traces/trace-check.ts';
+import { inCorpus } from '../../corpus.ts';
 import { type Line, without } from './changes.ts';
 import { TWINS } from './twins.ts';
 import { accepted, fileOf } from './words.ts';
@@ -23,9 +25,9 @@ interface Expected {
   readonly notJudged?: readonly PropertyId[];
 }
 
-const read = (file: string): string => readFileSync(new URL(file, import.meta.url), 'utf8');
+const read = (file: string): string => readFileSync(inCorpus(`traces/${file}`), 'utf8');
 
-const TRACES = ['model-written', 'reported', 'relatives'].flatMap((folder) => {
+const TRACES = ['blind', 'reported', 'relatives'].flatMap((folder) => {
   const all = JSON.parse(read(`${folder}/expected.json`)) as Readonly<Record<string, Expected>>;
   return Object.entries(all).map(([name, expected]) => {
     const [header = '', ...lines] = read(`${folder}/${name}.trace.ndjson`).trim().split('\n');

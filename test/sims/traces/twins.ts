@@ -1,4 +1,4 @@
-/** For each wrong history of `model-written/`, and of the other folders where no file beside it has one, the change that makes it right. */
+/** For each wrong history of `test/corpus/traces/blind/`, and of the other folders where no file beside it has one, the change that makes it right. */
 import { add, both, type Change, change, drop, move } from './changes.ts';
 
 const child = (party: string): object => ({ party, role: 'child', child: undefined });

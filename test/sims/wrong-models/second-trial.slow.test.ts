@@ -5,7 +5,7 @@ import { verify } from '../../../index.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
 import { byLevel } from '../../level.ts';
 
-const pathOf = (name: string) => new URL(`model-written/second/${name}`, import.meta.url);
+const pathOf = (name: string) => new URL(`../../corpus/wrong-models/second/${name}`, import.meta.url);
 const LABELS: Record<string, { property: string; allow: string }> = JSON.parse(
   readFileSync(pathOf('expected.json'), 'utf8'),
 );

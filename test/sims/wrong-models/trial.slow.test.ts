@@ -10,7 +10,7 @@ import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
 import { byLevel } from '../../level.ts';
 
-const pathOf = (name: string) => new URL(`model-written/${name}`, import.meta.url);
+const pathOf = (name: string) => new URL(`../../corpus/wrong-models/${name}`, import.meta.url);
 const LABELS: Record<string, { property: string; allow: string; verify: object }> = JSON.parse(
   readFileSync(pathOf('expected.json'), 'utf8'),
 );

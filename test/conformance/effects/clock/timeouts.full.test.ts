@@ -1,14 +1,15 @@
-/** The programs of model-written/timeouts, each under the one schedule that catches it. */
-import { join } from 'node:path';
+/** The programs of test/corpus/effects/timeouts, each under the one schedule that catches it. */
+
 import { expect, it } from 'vitest';
 import { msOf } from '../../../../conformance/roles/effects/file/lengths.ts';
+import { inCorpus } from '../../../corpus.ts';
 import { failedIn, flat, tester } from '../tested.ts';
-import { fileAt, HERE } from './files.ts';
+import { fileAt } from './files.ts';
 
 const { tested, written } = tester();
 
 function replayed(name: string, TWIN: string, rule: string, at: string, length: string) {
-  const file = fileAt(join(HERE, `../model-written/timeouts/${name}.effects.yaml`));
+  const file = fileAt(inCorpus(`effects/timeouts/${name}.effects.yaml`));
   const steps = at === '' ? [] : [{ at: `${at}#1`, fault: 'time-passes', ms: msOf(length) }];
   const failure = { format: 'composite-finality/effects-failure', version: 1, target: name, breaks: [rule], steps };
   return tested({ ...file, passEnv: [], env: { ...file.env, TWIN } }, { schedule: written(failure) });

@@ -1,5 +1,5 @@
 // Hooks that start a sync before each answer, and do not wait for it.
-import { openLog, serve } from '../model-written/javascript/hooks.mjs';
+import { openLog, serve } from '../../../corpus/power/javascript/hooks.mjs';
 
 const { file, states } = await openLog('books');
 
