@@ -11,6 +11,7 @@ import ewd840 from '../corpus/drafts/blind/ewd840-asynchronous.ts';
 import logRetention from '../corpus/drafts/blind/log-retention.ts';
 import ricartAgrawala from '../corpus/drafts/blind/ricart-agrawala.ts';
 import timerCasOnly from '../corpus/drafts/blind/timer-cas-only.ts';
+import { searchRows } from '../search.ts';
 
 const example = (name: string) => fileURLToPath(new URL(`../../examples/${name}`, import.meta.url));
 const invoice = example('invoice-strict.composite.json');
@@ -40,8 +41,10 @@ describe('the blind trial of specifications', { timeout: 600_000 }, () => {
     ['chandy-lamport', () => verify(chandyLamport)],
     ['ricart-agrawala', () => verify(ricartAgrawala)],
     ['dijkstra-k-state', () => verify(kState)],
-    ['timer-cas-only', () => verify(invoice, { children, draft: timerCasOnly })],
-    ['ask-siblings', () => verify(invoice, { children, draft: askSiblings })],
+    ...searchRows<[string, Run]>([
+      ['timer-cas-only', () => verify(invoice, { children, draft: timerCasOnly })],
+      ['ask-siblings', () => verify(invoice, { children, draft: askSiblings })],
+    ]),
   ])('%s holds', async (_, run) => {
     const { ok, text } = await run();
     expect(ok, text).toBe(true);
@@ -49,6 +52,7 @@ describe('the blind trial of specifications', { timeout: 600_000 }, () => {
 
   it('ask-siblings breaks the claim `proof`, which it leaves out', async () => {
     const { claims: _, ...claimsAll } = askSiblings;
-    expect(violatedIn(await verify(invoice, { children, draft: defineDraft(claimsAll) }))).toContain('I2');
+    const outcome = await verify(invoice, { ...short, draft: defineDraft(claimsAll), allow: 'log-outage' });
+    expect(violatedIn(outcome)).toContain('I2');
   });
 });

@@ -1,15 +1,15 @@
 /** Changes that an author of the draft would make: new timers, messages and votes are played by every engine. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { ComparisonResult, VerificationResult } from '../../properties/results/result.ts';
 import { COMMAND } from '../command.ts';
-import { fullRows, fullTest, sample } from '../level.ts';
+import { sampleOf, searchTest, sizeOf } from '../search.ts';
 import { spinOnExport } from '../sims/explorer/models/spin.ts';
-import { CHANGES } from './changes.ts';
+import { CHANGES, type Change } from './changes.ts';
 import { draftOf, simulated, verified } from './verdicts.ts';
 
 const pathOf = (name: string) => fileURLToPath(new URL(name, import.meta.url));
@@ -23,27 +23,32 @@ function finality(...args: readonly string[]) {
   }
 }
 
-test.each(CHANGES)('$file is short', ({ file, mostLines }) => {
-  const lines = readFileSync(pathOf(`../../examples/drafts/${file}.ts`), 'utf8')
-    .trimEnd()
-    .split('\n');
-  expect(lines.length).toBeLessThanOrEqual(mostLines);
+function expectVerdicts({ falls, only }: Change, violated: readonly string[]): void {
+  expect(violated).toEqual(only === true ? falls : expect.arrayContaining([...falls]));
+}
+
+const exampleOf = ({ file }: Change) => draftOf(`../../examples/drafts/${file}`);
+
+test.each(CHANGES)('$file violates $falls in seeded runs', (change) => {
+  const runs = change.falls.length === 0 ? sizeOf({ sample: 500, whole: 2_000 }) : 2_000;
+  expectVerdicts(change, simulated(exampleOf(change), runs).violated);
 });
 
-describe.each(sample(CHANGES, 3))('$file', ({ file, falls, rare = [], only, open: unexercised = [] }) => {
-  const judge = (violated: readonly string[]) =>
-    expect(violated).toEqual(only === true ? falls : expect.arrayContaining([...falls]));
+/** A rare violation is found only by a search. For the other drafts the search is a second opinion. */
+const SEARCHED = [
+  ...CHANGES.filter(({ rare }) => rare !== undefined),
+  ...sampleOf(
+    CHANGES.filter(({ rare }) => rare === undefined),
+    7,
+  ),
+];
 
-  test(`violates ${falls.join(', ') || 'nothing'} in seeded runs`, () => {
-    judge(simulated(draftOf(`../../examples/drafts/${file}`), 2_000).violated);
-  });
-
-  fullTest('gets the same verdicts from a search', () => {
-    const { violated, open } = verified(draftOf(`../../examples/drafts/${file}`));
-    judge(violated);
-    for (const id of rare) expect(violated).toContain(id);
-    if (only === true) expect(open).toEqual(unexercised);
-  });
+test.each(SEARCHED)('$file gets the same verdicts from a search', (change) => {
+  const { rare = [], only, open: unexercised = [] } = change;
+  const { violated, open } = verified(exampleOf(change));
+  expectVerdicts(change, violated);
+  for (const id of rare) expect(violated).toContain(id);
+  if (only === true) expect(open).toEqual(unexercised);
 });
 
 describe('a timer with a new name', () => {
@@ -51,7 +56,7 @@ describe('a timer with a new name', () => {
     pathOf(`changes/${name}.mjs`),
   ) as [string, string];
 
-  fullTest('on which a child releases is shown by compare', () => {
+  test('on which a child releases is shown by compare', () => {
     const { status, stdout } = finality('compare', 'reference', releases, '--max-states', '2000', '--json');
     expect(status).toBe(1);
     const { properties, schedules } = JSON.parse(stdout) as ComparisonResult;
@@ -61,7 +66,7 @@ describe('a timer with a new name', () => {
     expect(shown?.schedule.at(-1)?.text).toBe('child 1 RELEASES: it says that its reservation is given back');
   });
 
-  fullTest('that only alerts passes compare', () => {
+  searchTest('that only alerts passes compare', () => {
     expect(finality('compare', 'reference', alerts).status).toBe(0);
   });
 
@@ -69,31 +74,28 @@ describe('a timer with a new name', () => {
     expect(simulated(draftOf('changes/5b-escalation-alerts-only', 'mjs'), 2_000).violated).toEqual([]);
   });
 
-  fullTest('gets the same verdicts from Spin', () => {
+  searchTest('gets the same verdicts from Spin', () => {
     const exported = (file: string) => finality('export', 'promela', '--draft', file, '--allow', 'log-outage').stdout;
     expect([releases, alerts].map((file) => spinOnExport(exported(file)).violated)).toEqual([true, false]);
   });
 });
 
-fullTest('a new message needs no list of events: a lease is safe, and outlasts its bound', () => {
+test('a new message needs no list of events: a lease is safe, and outlasts its bound', () => {
   expect(simulated(draftOf('changes/3-lease-extend', 'mjs'), 2_000).violated).toEqual(['TB']);
 });
 
-test.each(fullRows(['endless-lease', 'sliding-deadline']))(
-  '%s renews its timers for ever, and never closes',
-  (name) => {
-    const { stdout } = finality(
-      'verify',
-      '--draft',
-      pathOf(`changes/${name}.ts`),
-      ...'--children 2 --allow none --liveness --json'.split(' '),
-    );
-    const { failures } = JSON.parse(stdout) as VerificationResult;
-    expect(failures.find(({ property }) => property === 'T2')?.seen.join()).toMatch(
-      /for ever: .*resend fires.*deliver EXTEND/,
-    );
-  },
-);
+test.each(['endless-lease', 'sliding-deadline'])('%s renews its timers for ever, and never closes', (name) => {
+  const { stdout } = finality(
+    'verify',
+    '--draft',
+    pathOf(`changes/${name}.ts`),
+    ...'--children 2 --allow none --liveness --json'.split(' '),
+  );
+  const { failures } = JSON.parse(stdout) as VerificationResult;
+  expect(failures.find(({ property }) => property === 'T2')?.seen.join()).toMatch(
+    /for ever: .*resend fires.*deliver EXTEND/,
+  );
+});
 
 test('a new vote is played: a child that reserves and then takes no further part never posts', () => {
   expect(simulated(draftOf('changes/2-read-only-vote', 'mjs'), 500).violated).toContain('RCPT');

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ClaimName } from '../../model/composite/claims.ts';
 import type { PropertyId } from '../../properties/property.ts';
+import { sampleOf } from '../search.ts';
 import { breaks, draftOf, simulated, verified } from './verdicts.ts';
 
 /** What each leaves out or does too early, and the properties that say so. */
@@ -16,11 +17,15 @@ const GIVEN: readonly (readonly [file: string, twin: string, what: string, falls
 /** One kind of mishap: enough for these, and quick. */
 const FEW = { childCrashes: 0, logOutages: 0, lostReplies: 'none', coordinatorCrashes: 1 } as const;
 
-describe.each(GIVEN)('%s', (file, twin, what, falls) => {
-  test(`finality sim and finality verify notice that ${what}`, () => {
-    const draft = draftOf(`given/${file}`);
-    expect(simulated(draft, 8_000).violated).toEqual(expect.arrayContaining([...falls]));
-    expect(verified(draft, FEW).violated).toEqual(expect.arrayContaining([...falls]));
+describe.each(GIVEN)('%s', (file, _twin, what, falls) => {
+  test(`finality sim notices that ${what}`, () => {
+    expect(simulated(draftOf(`given/${file}`), 8_000).violated).toEqual(expect.arrayContaining([...falls]));
+  });
+});
+
+describe.each(sampleOf(GIVEN, 4, 1))('%s in both engines', (file, twin, what, falls) => {
+  test(`finality verify notices too that ${what}`, () => {
+    expect(verified(draftOf(`given/${file}`), FEW).violated).toEqual(expect.arrayContaining([...falls]));
   });
 
   test('a right draft that differs in as little is green in both', () => {
@@ -40,8 +45,11 @@ const NOTICED_ELSEWHERE: Readonly<Record<string, ClaimName>> = {
   'late-prepare-accepted': 'effects',
 };
 
+const WRONG = Object.entries(LABELS).filter(([, claims]) => claims.length > 0);
+const RIGHT = Object.entries(LABELS).filter(([, claims]) => claims.length === 0);
+
 describe('model-written designs', () => {
-  test.each(Object.entries(LABELS))('%s breaks %j', (name, expected) => {
+  test.each([...WRONG, ...sampleOf(RIGHT, 3)])('%s breaks %j', (name, expected) => {
     const draft = draftOf(`../corpus/drafts/designs/${name}`);
     const few = simulated(draft, 1_000);
     if (expected.length === 0) return expect(few.violated).toEqual([]);

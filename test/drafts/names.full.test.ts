@@ -14,6 +14,7 @@ import { type NewState, statesIn } from '../../model/machine/redraw.ts';
 import { draftFromValue } from '../../runs/inputs/drafts/draft-file.ts';
 import { NOTICES } from '../../runs/notices.ts';
 import { Recorder } from '../../sims/run/recorder.ts';
+import { sizeOf } from '../search.ts';
 import { actOf } from '../sims/explorer/acts.ts';
 import { simulated } from './verdicts.ts';
 
@@ -215,7 +216,7 @@ test('renaming one use of a name never turns a red draft green', () => {
     fc.property(fc.constantFrom(...uses), fc.constantFrom('x', '_of_mine'), ({ text, end }, more) =>
       isRed(`${text.slice(0, end)}${more}${text.slice(end)}`),
     ),
-    { numRuns: process.env.CHECKS === 'full' ? 300 : 25 },
+    { numRuns: sizeOf({ sample: 15, whole: 300 }) },
   );
 });
 

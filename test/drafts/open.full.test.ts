@@ -11,7 +11,6 @@ import type { ComparisonResult } from '../../properties/results/result.ts';
 import { draftFromValue } from '../../runs/inputs/drafts/draft-file.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { COMMAND } from '../command.ts';
-import { fullRows, fullTest } from '../level.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'finality-open-draft-'));
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
@@ -43,7 +42,7 @@ describe("a property of one's own that the reference does not keep", () => {
 describe('a draft whose children talk to each other', () => {
   const file = example('ask-the-peers-releases');
 
-  fullTest('is compared with the reference', () => {
+  test('is compared with the reference', () => {
     const { status, stdout } = finality('compare', 'reference', file, '--max-states', '1500', '--json');
     expect(status).toBe(1);
     const { schedules } = JSON.parse(stdout) as ComparisonResult;
@@ -58,7 +57,7 @@ describe('a draft whose children talk to each other', () => {
 
 test.each<[string, string[]]>([
   ['quorum-log', ['head', 'leg', 'child', 'operator', 'acceptor', 'logClient']],
-  ...fullRows<[string, string[]]>([['read-only-vote', ['head', 'leg', 'child', 'lastChild', 'log', 'operator']]]),
+  ['read-only-vote', ['head', 'leg', 'child', 'lastChild', 'log', 'operator']],
 ])('draft show draws every machine of %s', (name, machines) => {
   const { charts, definitions } = JSON.parse(finality('draft', 'show', example(name), '--json').stdout);
   expect([Object.keys(charts), Object.keys(definitions)]).toEqual([machines, machines]);

@@ -1,4 +1,4 @@
-/** The exit code of every example that can be linted or simulated. `.ci/full` simulates with the default number of runs. */
+/** The exit code of every example that can be linted or simulated. `.ci/search` simulates with the default number of runs. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,11 +7,11 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { COMMAND } from '../command.ts';
 import { CHANGES } from '../drafts/changes.ts';
-import { byLevel, sample } from '../level.ts';
+import { sampleOf, sizeOf } from '../search.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../examples', import.meta.url));
 
-/** `runs`: outside `.ci/full`, the first runs of the default campaign; they are enough to exercise every property. */
+/** `runs`: outside `.ci/search`, the first runs of the default campaign; they are enough to exercise every property. */
 const DOCUMENTS: readonly {
   readonly file: string;
   readonly lint?: number;
@@ -33,7 +33,7 @@ const DOCUMENTS: readonly {
   { file: 'protocols/two-phase-commit.ts', sim: 0, runs: 300 },
 ];
 
-/** Each draft is simulated on the invoice that it is meant for. drafts.slow.test.ts says which claims it breaks. */
+/** Each draft is simulated on the invoice that it is meant for. drafts.full.test.ts says which claims it breaks. */
 const DRAFTS: readonly { readonly name: string; readonly sim: number; readonly on?: string }[] = [
   { name: 'two-phase-commit', sim: 0 },
   { name: 'two-phase-commit-heuristic-abort', sim: 1 },
@@ -65,15 +65,16 @@ function expectExit(code: number, command: string, file: string, ...options: rea
 }
 
 const runsOption = (runs: number): readonly string[] =>
-  byLevel({ run: ['--runs', `${runs}`, '--workers', '1'], full: [] });
+  sizeOf({ sample: ['--runs', `${runs}`, '--workers', '1'], whole: [] });
 
-/** Every other one has each kind of document, and both exit codes. */
-test.each(sample(DOCUMENTS, 2))('$file: sim exits with $sim', ({ file, lint, sim, runs }) => {
+/** Every other row gives each kind of document, and includes the one that is wrong. */
+test.each(sampleOf(DOCUMENTS, 2))('$file: sim exits with $sim', ({ file, lint, sim, runs }) => {
   if (lint !== undefined) expectExit(lint, 'lint', file);
   expectExit(sim, 'sim', file, ...runsOption(runs));
 });
 
-test.each(sample(DRAFTS, DRAFTS.length))(
+/** drafts.full.test.ts catches every wrong draft, so one row for each exit code is enough here. */
+test.each(sampleOf(DRAFTS, DRAFTS.length - 1))(
   'draft $name: sim exits with $sim',
   ({ name, sim, on = 'invoice-strict.composite.json' }) => {
     expectExit(sim, 'sim', on, '--draft', join(EXAMPLES, 'drafts', `${name}.ts`), ...runsOption(1000));

@@ -9,6 +9,7 @@ import type { ComparisonResult } from '../../properties/results/result.ts';
 import { usualSagaSettings } from '../../sims/authors/family-settings.ts';
 import { exploreScene } from '../../sims/authors/scenes.ts';
 import { folder } from '../bin/folder.ts';
+import { sampleOf } from '../search.ts';
 
 const example = (name: string): string => fileURLToPath(new URL(`../../examples/${name}`, import.meta.url));
 const { finality, remove } = folder();
@@ -31,7 +32,10 @@ test('every example is compared', () => {
   expect(files.sort()).toEqual(Object.keys(BREAKS));
 });
 
-test.each(Object.entries(BREAKS))('%s breaks %s', (file, property) => {
+const WRONG = Object.entries(BREAKS).filter(([, property]) => property !== null);
+const RIGHT = Object.entries(BREAKS).filter(([, property]) => property === null);
+
+test.each([...WRONG, ...sampleOf(RIGHT, 3)])('%s breaks %s', (file, property) => {
   const { code, out, err } = finality(['compare', `${file.slice(0, 4)}-reference`, example(file), '--json']);
   expect([code, err.includes('warning')]).toEqual([property === null ? 0 : 1, false]);
   const { properties } = JSON.parse(out) as ComparisonResult;
@@ -39,7 +43,8 @@ test.each(Object.entries(BREAKS))('%s breaks %s', (file, property) => {
   expect(changed).toEqual(property === null ? [] : expect.arrayContaining([property]));
 });
 
-test.each(SAGA_MUTATIONS)('the usual settings of sagas show $id', ({ id, caughtBy }) => {
+/** test/sims/systems/saga/mutants.full.test.ts catches every one of them. */
+test.each(sampleOf(SAGA_MUTATIONS, 5))('the usual settings of sagas show $id', ({ id, caughtBy }) => {
   const draft = SAGA_FAMILY.parse(`saga-reference+${id}`);
   if (!draft.ok) throw new Error(id);
   const isShown = usualSagaSettings().some((setting) =>

@@ -10,6 +10,7 @@ import { explore } from '../../../sims/explorer/search.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/explored/assembly.ts';
 import { CALM } from '../../../sims/systems/composite/explored/bounds.ts';
 import { isJudgedByStep } from '../../../sims/systems/composite/explored/observer.ts';
+import { sampleOf } from '../../search.ts';
 import { actOf } from '../explorer/acts.ts';
 
 const BY_STEP = PROPERTIES.filter(isJudgedByStep);
@@ -35,11 +36,12 @@ describe.each(DEFECTS.map((defect) => [defect.ambiguity, defect.draft, defect] a
         if (found !== undefined) expect(wayOf(rows, found, true, String).length, id).toBe(steps);
       }
     });
-
-    test(`${defect.repaired} does not`, () => {
-      const { explored } = searched(defect.repaired, defect, {});
-      expect(explored.ended).toBe('complete');
-      expect(explored.violated.map(({ id }) => id).filter((id) => ids.includes(id))).toEqual([]);
-    });
   },
 );
+
+/** findings.full.test.ts searches every repair too, through the command. */
+test.each(sampleOf(DEFECTS, 5))('$ambiguity: the repair $repaired holds', (defect) => {
+  const { explored } = searched(defect.repaired, defect, {});
+  expect(explored.ended).toBe('complete');
+  expect(explored.violated.map(({ id }) => id).filter((id) => id in defect.falls)).toEqual([]);
+});

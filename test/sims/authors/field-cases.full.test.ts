@@ -5,6 +5,7 @@ import { PROPERTIES, property } from '../../../properties/registry.ts';
 import { type BlockResult, Campaign } from '../../../sims/run/campaign.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { scenario } from '../../../sims/systems/composite/scenario.ts';
+import { sampleOf } from '../../search.ts';
 import { draftNamed, strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
 import { FIELD_CASES, type FieldCase } from './field-cases.ts';
@@ -30,7 +31,9 @@ describe.each(FIELD_CASES)('$id: $symptom', (each) => {
       expect(result.filter((id) => isRequired(property(id), draftNamed(each.draft)))).toEqual([]);
     }
   });
+});
 
+describe.each(sampleOf(FIELD_CASES, 4))('$id: $symptom', (each) => {
   it('its correct twin holds, in schedules in which it could have fallen', () => {
     const result = judged(each.twin, each);
     expect(fallen(result).filter((id) => isRequired(property(id), draftNamed(each.twin)))).toEqual([]);

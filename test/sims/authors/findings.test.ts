@@ -1,4 +1,4 @@
-/** What becomes of a search; that the searches find what `docs/generated/findings.md` says, `.ci/full` shows, which does them all again. */
+/** What becomes of a search. `findings.full.test.ts` runs the searches, and compares them with `docs/generated/findings.md`. */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

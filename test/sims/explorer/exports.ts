@@ -1,6 +1,6 @@
 /**
  * Drafts whose export Spin runs, each with a property and with what may go wrong: every bound of an exploration is in one of them.
- * `npm run spin` demands the verdict and the number of states that our explorer has with every reduction off.
+ * `spin.full.test.ts` demands the verdict and the number of states that our explorer has with every reduction off.
  */
 import { parseDraft } from '../../../model/composite/draft.ts';
 import type { Rules } from '../../../model/composite/rules.ts';

@@ -8,6 +8,7 @@ import type { Fairness } from '../../../sims/explorer/liveness.ts';
 import { CALM, type CompositeBounds } from '../../../sims/systems/composite/explored/bounds.ts';
 import { searchableComposite } from '../../../sims/systems/composite/explored/scene.ts';
 import { fullTest, sample } from '../../level.ts';
+import { sampleOf } from '../../search.ts';
 import { actOf } from './acts.ts';
 
 const ALL: Fairness = { A5: true, A6: true, A7: true };
@@ -32,7 +33,7 @@ const lastOf = ({ lasso }: Closure) => lasso?.stem.steps.map(({ name }) => name)
 
 describe('the reference draft', () => {
   test.each(
-    sample(
+    sampleOf(
       [
         ['a crash of the coordinator and lost replies', {}],
         ['an outage of the log and a crash of a child', { childCrashes: 1, logOutages: 1, lostReplies: 'of writes' }],

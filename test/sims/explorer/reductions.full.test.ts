@@ -10,6 +10,7 @@ import { compositeAssembly } from '../../../sims/systems/composite/explored/asse
 import { CALM, type CompositeBounds } from '../../../sims/systems/composite/explored/bounds.ts';
 import { EXPLORED_MUTANTS } from '../../../sims/systems/composite/explored/mutants.ts';
 import { isJudgedByStep } from '../../../sims/systems/composite/explored/observer.ts';
+import { sizeOf } from '../../search.ts';
 import { actOf } from './acts.ts';
 
 const BY_STEP = PROPERTIES.filter(isJudgedByStep);
@@ -42,7 +43,7 @@ const anyDraft = fc.constantFrom(
 );
 
 describe('symmetry and forgotten messages', () => {
-  law.prop([anyDraft, anyBounds], { numRuns: 6 })(
+  law.prop([anyDraft, anyBounds], { numRuns: sizeOf({ sample: 3, whole: 12 }) })(
     'change no verdict, whatever the draft and the bounds',
     (name, bounds) => {
       const plain = verdicts(name, bounds, { symmetry: false, deadMessages: false });

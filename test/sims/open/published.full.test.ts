@@ -11,7 +11,7 @@ import partitioned from '../../../examples/systems/three-phase-partitioned.ts';
 import { twoPhase } from '../../../examples/systems/two-phase.ts';
 import hasty from '../../../examples/systems/two-phase-hasty.ts';
 import { replayedOpenWalk } from '../../../sims/open/replayed-walk.ts';
-import { fullTest } from '../../level.ts';
+import { searchTest } from '../../search.ts';
 import { simulated, systemOf, verdictsOf, verified } from './fixture.ts';
 import { paxosTwin, type Twin, twoPhaseTwin } from './models/index.ts';
 import { ABD, PAXOS, register } from './models/registers.ts';
@@ -31,7 +31,7 @@ test.each([
 });
 
 test('Spin counts the same states and steps of TwoPhase', () => expectSpinAgrees(twoPhaseTwin(6)));
-fullTest('Spin counts the same states and steps of Paxos Commit', () => expectSpinAgrees(paxosTwin(3)));
+searchTest('Spin counts the same states and steps of Paxos Commit', () => expectSpinAgrees(paxosTwin(3)));
 
 describe.each([
   { name: 'two-phase commit needs every vote', right: twoPhase(3), wrong: hasty, broken: 'agree' },

@@ -19,6 +19,7 @@ import { DELEGATION_BOUNDS } from '../../../sims/systems/delegation/bounds.ts';
 import { provableGate } from '../../../sims/systems/delegation/provable.ts';
 import { draftOf } from '../../drafts/verdicts.ts';
 import { fullRows } from '../../level.ts';
+import { sampleOf } from '../../search.ts';
 import { allowing, invariantOf, named } from './proofs.ts';
 
 /** How many views of concrete states the invariant lacks. Both sides number their states themselves, so names translate. */
@@ -86,33 +87,36 @@ const mail: Act = {
 };
 
 type Row = readonly [draft: string, faults: string, act: Act, access?: 'split'];
-const ROWS: readonly Row[] = [
+const SMALL_ROWS: readonly Row[] = [
   ['reference', 'child-crash=2,log-outage', plainAct(1), 'split'],
   ['reference', 'coordinator-crash,loss', plainAct(2)],
   ['reference', 'refusal', plainAct(3)],
   ['reference', 'operator,stop,revocation', plainAct(1, 1)],
   ['reference+profile=mitigation_cdl', 'refusal', quorum],
-  ...fullRows<Row>([
-    ['reference', 'coordinator-crash=2,child-crash=2,log-outage,loss', plainAct(1), 'split'],
-    ['reference', 'usual', plainAct(2)],
-    ['reference', 'usual', plainAct(3)],
-    ['reference', MANY, plainAct(1)],
-    ['reference', 'stop=2,refusal,coordinator-crash', plainAct(2, 1)],
-    ['reference', 'coordinator-crash,child-crash=2', plainAct(2), 'split'],
-    ['reference', 'second-coordinator,coordinator-crash', plainAct(2)],
-    ['reference+coordinator=rogue', 'rogue=3', plainAct(2)],
-    ['reference+profile=mitigation_cdl', 'refusal,coordinator-crash', mail],
-    ['reference+profile=mitigation_nocdl', 'refusal,operator', plainAct(2)],
-    ['published', 'usual', plainAct(2)],
-    ...['M-14', 'M-17', 'M-20', 'M-30', 'M-49'].map((id): Row => [`reference+${id}`, 'refusal', plainAct(3)]),
-    ['unbounded/three-votes', 'none', plainAct(4)],
-    ['unbounded/third-crash', 'child-crash=4', plainAct(2)],
-    ['../corpus/drafts/designs/log-checks-votes', 'usual,refusal', plainAct(2)],
-    ...['precommit', 'lease', 'read-only-vote', 'last-resource-commit'].map(
-      (name): Row => [`../../examples/drafts/${name}`, 'refusal', plainAct(3)],
-    ),
-  ]),
 ];
+
+const LARGE_ROWS: readonly Row[] = [
+  ['reference', 'coordinator-crash=2,child-crash=2,log-outage,loss', plainAct(1), 'split'],
+  ['reference', 'usual', plainAct(2)],
+  ['reference', 'usual', plainAct(3)],
+  ['reference', MANY, plainAct(1)],
+  ['reference', 'stop=2,refusal,coordinator-crash', plainAct(2, 1)],
+  ['reference', 'coordinator-crash,child-crash=2', plainAct(2), 'split'],
+  ['reference', 'second-coordinator,coordinator-crash', plainAct(2)],
+  ['reference+coordinator=rogue', 'rogue=3', plainAct(2)],
+  ['reference+profile=mitigation_cdl', 'refusal,coordinator-crash', mail],
+  ['reference+profile=mitigation_nocdl', 'refusal,operator', plainAct(2)],
+  ['published', 'usual', plainAct(2)],
+  ...['M-14', 'M-17', 'M-20', 'M-30', 'M-49'].map((id): Row => [`reference+${id}`, 'refusal', plainAct(3)]),
+  ['unbounded/three-votes', 'none', plainAct(4)],
+  ['unbounded/third-crash', 'child-crash=4', plainAct(2)],
+  ['../corpus/drafts/designs/log-checks-votes', 'usual,refusal', plainAct(2)],
+  ...['precommit', 'lease', 'read-only-vote', 'last-resource-commit'].map(
+    (name): Row => [`../../examples/drafts/${name}`, 'refusal', plainAct(3)],
+  ),
+];
+
+const ROWS = [...SMALL_ROWS, ...fullRows(sampleOf(LARGE_ROWS, 5, 1))];
 
 test.each(ROWS.map((row) => [row[0], row[1], row[2].children.length, row] as const))(
   '%s with %s and %i children',

@@ -1,6 +1,6 @@
 /** Nothing is proved that seeded runs or the bounded search refute, and Theorem 1 is proved of the right drafts. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type Draft, parseDraft, REFERENCE } from '../../../model/composite/draft.ts';
 import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
@@ -27,6 +27,7 @@ import { provableGate } from '../../../sims/systems/delegation/provable.ts';
 import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
 import { DelegationSystem } from '../../../sims/systems/delegation/system.ts';
 import { draftOf, simulated } from '../../drafts/verdicts.ts';
+import { sampleOf, sizeOf } from '../../search.ts';
 import { allowing, named, provedAmong } from './proofs.ts';
 
 const provedOf = (draft: Draft, ids: readonly string[]) =>
@@ -48,24 +49,27 @@ function refutedOf(draft: Draft): readonly string[] {
   return [...simulated(draft, 1_000).violated, ...violated.map(({ id }) => id), ...(staysOpen ? ['T2'] : [])];
 }
 
-test.each([
-  'published',
-  ...MUTATIONS.map(({ id }) => `reference+${id}`),
-  ...SWITCH_NAMES.flatMap((name) =>
-    SWITCHES[name].values
-      .filter((value) => value !== REFERENCE.switches[name])
-      .map((value) => `reference+${name}=${value}`)
-      .filter((draft) => parseDraft(draft).ok),
-  ),
-  ...MACHINES.flatMap((kind) =>
-    omissionsOf(BUILT[kind](REFERENCE.rules).machine).map(({ name }) => `reference+omit=${kind}.${name}`),
-  ),
-])('%s', (name) => {
-  const draft = named(name);
-  expect(provedOf(draft, refutedOf(draft))).toEqual([]);
-});
+const MUTANTS = MUTATIONS.map(({ id }) => `reference+${id}`);
+const OTHER_READINGS = SWITCH_NAMES.flatMap((name) =>
+  SWITCHES[name].values
+    .filter((value) => value !== REFERENCE.switches[name])
+    .map((value) => `reference+${name}=${value}`)
+    .filter((draft) => parseDraft(draft).ok),
+);
+const OMISSIONS = MACHINES.flatMap((kind) =>
+  omissionsOf(BUILT[kind](REFERENCE.rules).machine).map(({ name }) => `reference+omit=${kind}.${name}`),
+);
 
-test.each(DELEGATION_MUTATIONS)('gate-reference+$id', ({ id, example = 'purchase' }) => {
+/** This compares the engines. The drafts that were written to mislead the prover are all in test/sims/wrong-models/. */
+test.each(['published', ...sampleOf(MUTANTS, 8), ...sampleOf(OTHER_READINGS, 12), ...sampleOf(OMISSIONS, 40)])(
+  '%s',
+  (name) => {
+    const draft = named(name);
+    expect(provedOf(draft, refutedOf(draft))).toEqual([]);
+  },
+);
+
+test.each(sampleOf(DELEGATION_MUTATIONS, 6))('gate-reference+$id', ({ id, example = 'purchase' }) => {
   const [draft, act] = [orThrow(id, GATE_FAMILY.parse(`gate-reference+${id}`)), delegationFrom(taskExample(example))];
   const system = new DelegationSystem(draft);
   const { failing } = new Campaign(system, { act, scenarios: DELEGATION_SCENARIOS, seed: '1' }).block(0, 3_000, false);
@@ -94,19 +98,29 @@ const FILES = [
       /extends: '(reference|published)/.test(readFileSync(new URL(`../../drafts/${file}`, import.meta.url), 'utf8')),
   );
 
-test('draft files', () => {
-  const right: Record<string, boolean> = {};
-  for (const file of FILES) {
+/** Neither claims Theorem 1. */
+const WITHOUT_THEOREM_1 = [
+  '../corpus/drafts/designs/saga-decides-once.ts',
+  '../../examples/drafts/try-confirm-cancel.ts',
+];
+
+describe('draft files', () => {
+  const rightFiles: string[] = [];
+  const others = FILES.filter((file) => !WITHOUT_THEOREM_1.includes(file));
+
+  test.each([...WITHOUT_THEOREM_1, ...sampleOf(others, 12)])('%s', (file) => {
     const { open: _, ...draft } = draftOf(...(file.split(/\.(?=\w+$)/) as [string, string]));
-    if (draft.written?.isOpen) continue;
+    if (draft.written?.isOpen) return;
     const refuted = refutedOf(draft);
-    expect.soft(provedOf(draft, refuted), file).toEqual([]);
-    if (refuted.length === 0 && !file.startsWith('unbounded')) right[file] = provedOf(draft, ['T1']).length === 1;
-  }
-  expect(Object.keys(right).length).toBeGreaterThanOrEqual(30);
-  /** Neither claims Theorem 1. */
-  expect(Object.keys(right).filter((file) => !right[file])).toEqual([
-    '../corpus/drafts/designs/saga-decides-once.ts',
-    '../../examples/drafts/try-confirm-cancel.ts',
-  ]);
+    expect(provedOf(draft, refuted)).toEqual([]);
+    /** The drafts in `unbounded/` are wrong only beyond the bounds of the search. */
+    if (refuted.length > 0 || file.startsWith('unbounded')) return;
+    rightFiles.push(file);
+    expect(provedOf(draft, ['T1'])).toEqual(WITHOUT_THEOREM_1.includes(file) ? [] : ['T1']);
+  });
+
+  test('enough of them are right', () => {
+    expect(rightFiles).toEqual(expect.arrayContaining(WITHOUT_THEOREM_1));
+    expect(rightFiles.length).toBeGreaterThanOrEqual(sizeOf({ sample: 4, whole: 30 }));
+  });
 });

@@ -1,4 +1,4 @@
-/** What an export says of itself; that Spin finds the same states and verdicts in it is what `npm run spin` shows. */
+/** What an export says of itself; that Spin finds the same states and verdicts in it is what `../spin.full.test.ts` shows. */
 import { expect, test } from 'vitest';
 import { MachineTable } from '../../../../model/machine/table.ts';
 import { promela } from '../../../../sims/explorer/export/promela.ts';

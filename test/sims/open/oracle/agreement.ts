@@ -84,8 +84,8 @@ async function agrees(drawn: Drawn, choices: readonly number[], more: object): P
   if (isTimed) await plays(space, new Actors(drawn, whole), choices);
 }
 
-/** Compares 200 drawn systems. */
-export async function agreesWithXState(seed: number): Promise<void> {
+/** Draws `count` systems and compares each. A failure shows the seed, the system and the choices of its schedule. */
+export async function agreesWithXState(seed: number, count: number): Promise<void> {
   let judged = 0;
   await fc.assert(
     fc.asyncProperty(drawnSystems, fc.array(fc.nat(839), { minLength: 20, maxLength: 20 }), async (drawn, choices) => {
@@ -96,11 +96,11 @@ export async function agreesWithXState(seed: number): Promise<void> {
         judged++;
       } catch (error) {
         if (!REFUSALS.test(String(error))) throw error;
-        /** A refused system does not count among the 200. */
+        /** A refused system does not count. */
         fc.pre(false);
       }
     }),
-    { numRuns: 200, maxSkipsPerRun: 1, seed, endOnFailure: true },
+    { numRuns: count, maxSkipsPerRun: 1, seed, endOnFailure: true },
   );
-  expect(judged).toBe(200);
+  expect(judged).toBe(count);
 }

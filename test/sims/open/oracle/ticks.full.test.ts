@@ -9,7 +9,7 @@ import { Search } from '../../../../sims/open/search.ts';
 import { Space } from '../../../../sims/open/space.ts';
 import { Walk } from '../../../../sims/open/walk.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
-import { byLevel } from '../../../level.ts';
+import { seedOr, sizeOf } from '../../../search.ts';
 import { systemOf, UNLIMITED } from '../fixture.ts';
 import { definitionOf, drawnSystems, REFUSALS } from './drawn-systems.ts';
 
@@ -130,55 +130,59 @@ function byTicks({ parties, happenings, network, time }: Model, within: number) 
   return { reached: [...reached].sort(), isLate, startsRunningTimer };
 }
 
-test('zones agree with ticks, their counterexamples have times, and seeded runs stay within them', {
-  timeout: 3_600_000,
-}, () => {
-  const lateness = new Set<boolean>();
-  fc.assert(
-    fc.property(drawnSystems, fc.constantFrom(0, 0.5), fc.integer({ min: 1, max: 2 }), (drawn, drift, fuel) => {
-      const definition = {
-        ...definitionOf({ ...drawn, network: { ...drawn.network, repeats: false } }, { drift, fuel }),
-        ordered: true,
-      };
-      fc.pre(!JSON.stringify(drawn).includes('ownFrom'));
-      /** An event that may come at any moment at both parties leaves few systems small enough. */
-      Object.assign(definition.roles.right, { spontaneous: [] });
-      let system: ReturnType<typeof systemOf>;
-      let ticked: ReturnType<typeof byTicks>;
-      try {
-        system = systemOf(definition);
-        ticked = byTicks(system.compiled.model, drawn.within);
-      } catch (error) {
-        fc.pre(!REFUSALS.test(String(error)));
-        throw error;
-      }
-      fc.pre(ticked !== undefined);
-      const { tables } = system.compiled;
-      const space = new Space(system.compiled, { isExact: true, symmetry: false });
-      const search = new Search(space, UNLIMITED);
-      try {
-        finished(search.run());
-      } catch (error) {
-        /** The search may refuse a timer that is started while it runs, but only if the ticks have seen that too. */
-        fc.pre(!(ticked.startsRunningTimer && /starts the timer .* while it runs/.test(String(error))));
-        throw error;
-      }
-      const textOf = (state: number) =>
-        [...space.standingsOf(search.visited.state(state))]
-          .map((standing, party) => `${Object(tables.states[party]?.at(standing >> 1)).key} ${standing % 2 === 1}`)
-          .join();
-      const reached = [...new Set(Array.from({ length: search.visited.size }, (_, state) => textOf(state)))].sort();
-      expect([reached, search.found.has(1)]).toEqual([ticked.reached, ticked.isLate]);
-      lateness.add(search.found.has(1));
-      for (const breach of search.found.values())
-        expect(() => walkToBreach(new Walk(space), search, breach).times()).not.toThrow();
-      const known = tables.states.map(({ all }) => all.length);
-      const scenarios = OPEN_SCENARIOS.map((each) => ({ ...each, maximumEvents: 100 }));
-      const { violations } = new Campaign(system, { act: {}, scenarios, seed: '1' }).block(0, 30, false);
-      expect([0, 1].filter((place) => violations[place] && !search.found.has(place))).toEqual([]);
-      expect(tables.states.map(({ all }) => all.length)).toEqual(known);
-    }),
-    { numRuns: byLevel({ run: 15, full: 1_000 }), endOnFailure: true },
-  );
-  expect(lateness.size).toBe(2);
-});
+const SYSTEMS = 50;
+const SEEDS = Array.from({ length: sizeOf({ sample: 2, whole: 20 }) }, (_, index) => seedOr(0) + index);
+
+test.each(SEEDS)(
+  'zones agree with ticks, their counterexamples have times, and runs stay within them: seed %i',
+  (seed) => {
+    const lateness = new Set<boolean>();
+    fc.assert(
+      fc.property(drawnSystems, fc.constantFrom(0, 0.5), fc.integer({ min: 1, max: 2 }), (drawn, drift, fuel) => {
+        const definition = {
+          ...definitionOf({ ...drawn, network: { ...drawn.network, repeats: false } }, { drift, fuel }),
+          ordered: true,
+        };
+        fc.pre(!JSON.stringify(drawn).includes('ownFrom'));
+        /** An event that may come at any moment at both parties leaves few systems small enough. */
+        Object.assign(definition.roles.right, { spontaneous: [] });
+        let system: ReturnType<typeof systemOf>;
+        let ticked: ReturnType<typeof byTicks>;
+        try {
+          system = systemOf(definition);
+          ticked = byTicks(system.compiled.model, drawn.within);
+        } catch (error) {
+          fc.pre(!REFUSALS.test(String(error)));
+          throw error;
+        }
+        fc.pre(ticked !== undefined);
+        const { tables } = system.compiled;
+        const space = new Space(system.compiled, { isExact: true, symmetry: false });
+        const search = new Search(space, UNLIMITED);
+        try {
+          finished(search.run());
+        } catch (error) {
+          /** The search may refuse a timer that is started while it runs, but only if the ticks have seen that too. */
+          fc.pre(!(ticked.startsRunningTimer && /starts the timer .* while it runs/.test(String(error))));
+          throw error;
+        }
+        const textOf = (state: number) =>
+          [...space.standingsOf(search.visited.state(state))]
+            .map((standing, party) => `${Object(tables.states[party]?.at(standing >> 1)).key} ${standing % 2 === 1}`)
+            .join();
+        const reached = [...new Set(Array.from({ length: search.visited.size }, (_, state) => textOf(state)))].sort();
+        expect([reached, search.found.has(1)]).toEqual([ticked.reached, ticked.isLate]);
+        lateness.add(search.found.has(1));
+        for (const breach of search.found.values())
+          expect(() => walkToBreach(new Walk(space), search, breach).times()).not.toThrow();
+        const known = tables.states.map(({ all }) => all.length);
+        const scenarios = OPEN_SCENARIOS.map((each) => ({ ...each, maximumEvents: 100 }));
+        const { violations } = new Campaign(system, { act: {}, scenarios, seed: `${seed}` }).block(0, 30, false);
+        expect([0, 1].filter((place) => violations[place] && !search.found.has(place))).toEqual([]);
+        expect(tables.states.map(({ all }) => all.length)).toEqual(known);
+      }),
+      { numRuns: SYSTEMS, seed, endOnFailure: true },
+    );
+    expect(lateness.size).toBe(2);
+  },
+);

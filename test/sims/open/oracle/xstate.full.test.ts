@@ -1,7 +1,9 @@
-/** The second half of 20,000 systems, in a file of its own for a second core. */
+/** Drawn systems run on the generic engine as they do on real XState actors. */
 import { test } from 'vitest';
+import { seedOr, sizeOf } from '../../../search.ts';
 import { agreesWithXState } from './agreement.ts';
 
-const seeds = Array.from({ length: 50 }, (_, index) => 50 + index);
+const SYSTEMS = 200;
+const SEEDS = Array.from({ length: sizeOf({ sample: 3, whole: 100 }) }, (_, index) => seedOr(0) + 1 + index);
 
-test.each(seeds)('200 drawn systems of seed %i run as on XState', agreesWithXState);
+test.each(SEEDS)(`${SYSTEMS} drawn systems of seed %i run as on XState`, (seed) => agreesWithXState(seed, SYSTEMS));

@@ -1,7 +1,8 @@
+/** A short comparison with real XState actors. `xstate.full.test.ts` draws more systems. */
 import { test } from 'vitest';
-import { byLevel } from '../../../level.ts';
+import { seedOr } from '../../../search.ts';
 import { agreesWithXState } from './agreement.ts';
 
-const seeds = Array.from({ length: byLevel({ run: 1, full: 50 }) }, (_, index) => index);
+const SYSTEMS = 20;
 
-test.each(seeds)('200 drawn systems of seed %i run as on XState', agreesWithXState);
+test(`${SYSTEMS} drawn systems run as on XState`, () => agreesWithXState(seedOr(0), SYSTEMS));

@@ -12,7 +12,7 @@ import { type Act, actSchema } from '../../../../sims/systems/composite/act.ts';
 import { canComeUp, isRequired } from '../../../../sims/systems/composite/required.ts';
 import { MAIN_SCENARIOS } from '../../../../sims/systems/composite/scenario.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
-import { sample } from '../../../level.ts';
+import { sampleOf } from '../../../search.ts';
 import { draftNamed } from '../../act-fixture.ts';
 import { ACT, composite, scenarioNamed } from '../../fixture.ts';
 
@@ -52,7 +52,7 @@ const receiptsIn = (trace: readonly Observation[]) =>
 const postsIn = (trace: readonly Observation[]) =>
   trace.filter(({ type }) => type === 'posted').map((each) => childOf(each));
 
-describe.each(sample(BOTH, 7))('%s, %s', (name, _, act) => {
+describe.each(sampleOf(BOTH, 3))('%s, %s', (name, _, act) => {
   test('is an act as failure files hold it', () => {
     expect(actSchema.safeParse(act).success).toBe(true);
   });

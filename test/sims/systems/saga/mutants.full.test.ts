@@ -6,14 +6,13 @@ import { SAGA_MUTATIONS, type WorkflowExample } from '../../../../model/saga/mut
 import { runTape } from '../../../../sims/run/run.ts';
 import { shrink } from '../../../../sims/run/shrink.ts';
 import { SagaSystem } from '../../../../sims/systems/saga/system.ts';
-import { sample } from '../../../level.ts';
 import { planOf, ran, sagaDraft } from './fixture.ts';
 
 const EXAMPLES: readonly WorkflowExample[] = ['order-payment-shipment', 'access-revocation', 'procurement'];
 const RUNS = 2_000;
 
 describe('the reference', () => {
-  test.each(sample(EXAMPLES, 3))('holds in every run of %s, and was asked everything', (example) => {
+  test.each(EXAMPLES)('holds in every run of %s, and was asked everything', (example) => {
     const plan = planOf(example);
     const { system, violated, exercised } = ran(sagaDraft('saga-reference'), plan, RUNS);
     expect([...violated.keys()]).toEqual([]);
@@ -34,7 +33,7 @@ test('every property can come up in one of the examples', () => {
   expect(system.properties.filter((each) => !plans.some((plan) => system.canComeUp(each, plan)))).toEqual([]);
 });
 
-describe.each(sample(SAGA_MUTATIONS, 3))('$id: $title', ({ id, example = 'order-payment-shipment', caughtBy }) => {
+describe.each(SAGA_MUTATIONS)('$id: $title', ({ id, example = 'order-payment-shipment', caughtBy }) => {
   it('falls to all that must notice it, and its schedule holds with the rule back in place', () => {
     const draft = sagaDraft(`saga-reference+${id}`);
     const plan = planOf(example);

@@ -3,6 +3,7 @@ import { SAGA_MUTATIONS, type WorkflowExample } from '../../../../model/saga/mut
 import type { Verified } from '../../../../sims/explorer/verified.ts';
 import { NO_MISHAPS, SAGA_BOUNDS, type SagaBounds } from '../../../../sims/systems/saga/bounds.ts';
 import { verifyingSaga } from '../../../../sims/systems/saga/verification.ts';
+import { sampleOf } from '../../../search.ts';
 import { planOf, sagaDraft } from './fixture.ts';
 
 const OPTIONS = { mostStates: 500_000, mostBytes: Number.POSITIVE_INFINITY };
@@ -41,7 +42,7 @@ const fallenIn = ({ properties }: Verified['result']) =>
   properties.filter(({ verdict }) => verdict === 'violated').map(({ property }) => property);
 
 describe('every schedule of a saga', () => {
-  it.each(['order-payment-shipment', 'access-revocation', 'procurement'] as const)(
+  it.each(sampleOf(['order-payment-shipment', 'access-revocation', 'procurement'] as const, 3))(
     'keeps every property of the reference, and %s comes to an end',
     (example) => {
       const { bounded, properties } = verified('saga-reference', example, true);
@@ -51,12 +52,14 @@ describe('every schedule of a saga', () => {
   );
 
   /** The two steps of access-revocation run side by side, and with errors at both they have more than 500,000 states. */
-  it.each([
+  const WITH_FAULTY_PROVIDERS = [
     ['order-payment-shipment', 'two steps', 0, 1],
     ['procurement', 'two steps', 0, 1],
     ['access-revocation', 'two steps without errors', 0, 0],
     ['access-revocation', 'the step whose keys expire', 1, 1],
-  ] as const)(
+  ] as const;
+
+  it.each(sampleOf(WITH_FAULTY_PROVIDERS, 4, 3))(
     'keeps every property of the reference at providers that have faults: %s, %s',
     (example, _, from, errors) => {
       const result = verified(
@@ -71,7 +74,7 @@ describe('every schedule of a saga', () => {
   );
 
   /** `mutants.full.test.ts` finds each of them in seeded runs. */
-  it.each(SAGA_MUTATIONS)('shows $id', ({ id, example, caughtBy }) => {
+  it.each(sampleOf(SAGA_MUTATIONS, 5))('shows $id', ({ id, example, caughtBy }) => {
     const bounds = { ...NO_MISHAPS, cancellations: 1, ...NEEDED[id] };
     const result = verified(`saga-reference+${id}`, example, false, bounds);
     expect(result.bounded).toBeNull();

@@ -20,6 +20,7 @@ import {
 import { isJudgedByStep } from '../../../../../sims/systems/composite/explored/observer.ts';
 import { searchableComposite } from '../../../../../sims/systems/composite/explored/scene.ts';
 import { sample } from '../../../../level.ts';
+import { sampleOf } from '../../../../search.ts';
 import { follow } from '../../../explorer/registry-schedule.ts';
 import { actFor, type ExploredRow, exploreMutant, mutantDraft } from './explored-mutant.ts';
 
@@ -134,7 +135,7 @@ describe('the same bounds without the mutation', () => {
   );
 
   test.each(
-    sample(
+    sampleOf(
       [...bounds.values()].map((mutant) => [mutant.id, mutant] as const),
       6,
       1,

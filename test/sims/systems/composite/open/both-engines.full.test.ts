@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { MUTATIONS } from '../../../../../model/composite/mutations.ts';
 import { EXPLORED_MUTANTS } from '../../../../../sims/systems/composite/explored/mutants.ts';
 import { SETTINGS } from '../../../../../sims/systems/composite/explored/settings.ts';
+import { sampleOf } from '../../../../search.ts';
 import { draftNamed, expectSameClosure, expectSameVerdicts } from './both-engines.ts';
 
 /** The open engine plays one composite. */
@@ -12,7 +13,7 @@ describe.each(['reference', 'published'])('%s', (name) => {
   /** With a second coordinator the published draft has more than three million states. */
   const settings = OF_ONE_COMPOSITE.filter(({ bounds }) => name === 'reference' || bounds.secondCoordinator !== true);
 
-  test.each(settings)('with $name', ({ bounds }) => {
+  test.each(sampleOf(settings, name === 'reference' ? 4 : settings.length))('with $name', ({ bounds }) => {
     const violated = expectSameVerdicts(draftNamed(name), bounds);
     expect(violated.includes('T1')).toBe(name === 'published');
   });
@@ -22,7 +23,10 @@ describe.each(['reference', 'published'])('%s', (name) => {
   });
 });
 
-test.each(MUTATIONS.map(({ id }) => id))('%s, with the faults that show it', (id) => {
+const MUTATION_IDS = MUTATIONS.map(({ id }) => id);
+
+/** test/sims/authors/table.slow.test.ts catches every mutation, so this comparison takes a sample. */
+test.each(sampleOf(MUTATION_IDS, 5))('%s, with the faults that show it', (id) => {
   const { bounds = {}, under = '', optional = 0, liveness } = EXPLORED_MUTANTS.find((each) => each.id === id) ?? {};
   const draft = draftNamed(`reference+${id}${under}`);
   expectSameVerdicts(draft, { ...bounds, composites: 1 }, optional);

@@ -14,8 +14,10 @@ import { Recorder } from '../../../../../sims/run/recorder.ts';
 import { Counters } from '../../../../../sims/system.ts';
 import { SCENARIOS } from '../../../../../sims/systems/composite/scenario.ts';
 import type { Simulator } from '../../../../../sims/systems/composite/simulator/simulator.ts';
-import { runsOf } from '../../../../level.ts';
+import { sizeOf } from '../../../../search.ts';
 import { ACT, composite, composites, runRecorded, scenarioNamed, tapes } from '../../../fixture.ts';
+
+const runsOf = (whole: number): number => sizeOf({ sample: Math.ceil(whole / 5), whole });
 
 /** What the environment does to a party that is down; anything else would be the party's own doing. */
 const OF_THE_ENVIRONMENT = ['restarted', 'log.up', 'log.down', 'fault'];

@@ -8,7 +8,6 @@ import { expect, test } from 'vitest';
 import { verify } from '../../../index.ts';
 import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
-import { byLevel } from '../../level.ts';
 
 const pathOf = (name: string) => new URL(`../../corpus/wrong-models/${name}`, import.meta.url);
 const LABELS: Record<string, { property: string; allow: string; verify: object }> = JSON.parse(
@@ -39,7 +38,7 @@ const verdictIn = ({ properties }: { properties: readonly { property: string; ve
 const proofFor = async (name: string) =>
   proofOf([LABELS[name]?.property ?? ''], { draft: await definitionOf(name), allow: LABELS[name]?.allow ?? '' });
 
-const drafts = byLevel({ run: [], full: namesIn('drafts') });
+const drafts = namesIn('drafts');
 
 test.each(drafts.filter((name) => name !== WITH_MESSAGES_BETWEEN_CHILDREN))('prove %s', async (name) => {
   expect(verdictIn(await proofFor(name), name)).toBe('not proved');

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { OPEN_SCENARIOS, type OpenScenario } from '../../../../sims/open/scenario.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
 import { verifyingProtocol } from '../../../../sims/systems/protocol/verification.ts';
-import { byLevel } from '../../../level.ts';
+import { sizeOf } from '../../../search.ts';
 import { finished } from '../delegation/fixture.ts';
 import { smallProtocols } from './arbitrary.ts';
 import { systemOf } from './fixture.ts';
@@ -44,7 +44,7 @@ test('sim violates the properties that verify violates, and no other', () => {
     verdicts.violated += expected.length;
     verdicts.other += result.properties.length - expected.length;
   });
-  const numRuns = byLevel({ run: 25, full: 300 });
+  const numRuns = sizeOf({ sample: 25, whole: 300 });
   fc.assert(agree, { numRuns, endOnFailure: true });
   expect(withRareViolation, 'protocols on which the default runs miss a violation').toBeLessThan(numRuns / 100);
   expect(Math.min(verdicts.violated, verdicts.other)).toBeGreaterThan(numRuns);

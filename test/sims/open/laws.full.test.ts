@@ -11,7 +11,7 @@ import { finished } from '../../../sims/explorer/slices.ts';
 import { Search } from '../../../sims/open/search.ts';
 import { Space } from '../../../sims/open/space.ts';
 import { protocolAssembly } from '../../../sims/systems/protocol/assembly.ts';
-import { runsOf } from '../../level.ts';
+import { seedOr, sizeOf } from '../../search.ts';
 import { HASTY, systemOf as protocolOf, TWO_PHASE_COMMIT } from '../systems/protocol/fixture.ts';
 import { simulated, systemOf, UNLIMITED, verdictsOf } from './fixture.ts';
 
@@ -104,7 +104,7 @@ test('symmetry, implied faults and the simulator agree with the exact search', (
       );
       expect(violated).toEqual(expect.arrayContaining([...simulated(definition, 150)]));
     }),
-    { seed: 1, numRuns: runsOf(100) },
+    { seed: seedOr(1), numRuns: sizeOf({ sample: 20, whole: 100 }) },
   );
 });
 

@@ -9,7 +9,7 @@ import ownRegister from '../../examples/systems/nested-composite-own-register.ts
 import sharedBudget from '../../examples/systems/shared-budget.ts';
 import counted from '../../examples/systems/shared-budget-counted.ts';
 import { replay, simulate, verify } from '../../index.ts';
-import { fullTest } from '../level.ts';
+import { searchTest } from '../search.ts';
 
 const violatedIn = ({ properties }: { readonly properties: readonly { property: string; verdict: string }[] }) =>
   properties.filter(({ verdict }) => verdict === 'violated').map(({ property }) => property);
@@ -23,7 +23,7 @@ describe.each<readonly [string, object, object, string, ...string[]]>([
   ['shared-budget', sharedBudget, counted, 'covered'],
   ['choreography', choreography, closedEarly, 'truthful'],
 ])('%s', (name, right, wrong, property, ...more) => {
-  (LARGE.includes(String(name)) ? fullTest : test)('keeps every property in every schedule', async () => {
+  (LARGE.includes(String(name)) ? searchTest : test)('keeps every property in every schedule', async () => {
     const { exitCode, result } = await verify(right);
     expect([exitCode, result.bounded]).toEqual([0, null]);
     expect(new Set(result.properties.map(({ verdict }) => verdict))).toEqual(new Set(['held']));

@@ -5,7 +5,6 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { folder } from '../bin/folder.ts';
-import { fullTest, sample } from '../level.ts';
 
 const example = (name: string): string => fileURLToPath(new URL(`../../examples/${name}`, import.meta.url));
 const HOTEL = example('a2a/hotel.task.json');
@@ -24,33 +23,29 @@ const FAMILIES = [
   ],
 ] as const;
 
-/** On every change the gate has the tests below. */
-describe.each(sample(FAMILIES, 2, 1))(
-  'a draft of the %s with a new timer',
-  (family, document, wrong, right, property) => {
-    fullTest('fails in threads, and the failure replays only under its file', () => {
-      const { code, out } = finality(['sim', document, '--draft', wrong, '--runs', '200', '--workers', '2']);
-      expect([code, out]).toEqual([1, expect.stringContaining(property)]);
-      const [, id = ''] = /finality replay (\S+)/.exec(out) ?? [];
-      expect(finality(['replay', id])).toMatchObject({ code: 65, err: expect.stringContaining(`--draft ${wrong}`) });
-      expect(finality(['replay', id, '--draft', wrong]).code).toBe(1);
-      expect(finality(['replay', id, '--draft', right]).code).not.toBe(1);
-    });
+describe.each(FAMILIES)('a draft of the %s with a new timer', (family, document, wrong, right, property) => {
+  test('fails in threads, and the failure replays only under its file', () => {
+    const { code, out } = finality(['sim', document, '--draft', wrong, '--runs', '200', '--workers', '2']);
+    expect([code, out]).toEqual([1, expect.stringContaining(property)]);
+    const [, id = ''] = /finality replay (\S+)/.exec(out) ?? [];
+    expect(finality(['replay', id])).toMatchObject({ code: 65, err: expect.stringContaining(`--draft ${wrong}`) });
+    expect(finality(['replay', id, '--draft', wrong]).code).toBe(1);
+    expect(finality(['replay', id, '--draft', right]).code).not.toBe(1);
+  });
 
-    test('can be begun with draft init', () => {
-      expect(finality(['draft', 'init', `${family}.ts`, '--extends', `${family}-published`]).code).toBe(0);
-      /** With the changes that the starter suggests. */
-      const file = written(`${family}.ts`, readFileSync(join(path, `${family}.ts`), 'utf8').replaceAll('    // ', ''));
-      const shown = JSON.parse(finality(['draft', 'show', file, '--json']).out);
-      expect(shown.from).toMatch(`${family}-published`);
-      expect(shown.rules).toContainEqual(expect.objectContaining({ rule: 'onTimeout' }));
-      expect(shown.machines).toHaveLength(1);
-      expect(Object.keys(shown.definitions)).toEqual(Object.keys(shown.charts));
-      for (const definition of Object.values(shown.definitions))
-        expect(Object.keys(createMachine(definition as never).states)).not.toEqual([]);
-    });
-  },
-);
+  test('can be begun with draft init', () => {
+    expect(finality(['draft', 'init', `${family}.ts`, '--extends', `${family}-published`]).code).toBe(0);
+    /** With the changes that the starter suggests. */
+    const file = written(`${family}.ts`, readFileSync(join(path, `${family}.ts`), 'utf8').replaceAll('    // ', ''));
+    const shown = JSON.parse(finality(['draft', 'show', file, '--json']).out);
+    expect(shown.from).toMatch(`${family}-published`);
+    expect(shown.rules).toContainEqual(expect.objectContaining({ rule: 'onTimeout' }));
+    expect(shown.machines).toHaveLength(1);
+    expect(Object.keys(shown.definitions)).toEqual(Object.keys(shown.charts));
+    for (const definition of Object.values(shown.definitions))
+      expect(Object.keys(createMachine(definition as never).states)).not.toEqual([]);
+  });
+});
 
 test('verify catches a budget that a new timer frees, and check finds the same in its trace', () => {
   const { code, out } = finality(['verify', HOTEL, '--draft', FREES, '--no-closure']);
@@ -63,7 +58,7 @@ test('verify catches a budget that a new timer frees, and check finds the same i
     });
 });
 
-fullTest('compare shows what that timer breaks', () => {
+test('compare shows what that timer breaks', () => {
   const { code, out } = finality(['compare', 'gate-reference', FREES, '--on', HOTEL, '--workers', '1']);
   expect([code, out]).toEqual([1, expect.stringMatching(/GATE-TIMEOUT +passed +violated in 3 steps +BROKEN/)]);
 });

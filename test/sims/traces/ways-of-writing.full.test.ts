@@ -7,7 +7,6 @@ import { describe, expect } from 'vitest';
 import type { Observation, ObservationType } from '../../../model/observation.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
-import { runsOf } from '../../level.ts';
 import { COMMIT_CASES } from '../../properties/field-cases-commit.ts';
 import { OTHER_CASES } from '../../properties/field-cases-other.ts';
 import { PAYMENT_CASES } from '../../properties/field-cases-payments.ts';
@@ -16,6 +15,7 @@ import { LOG_CASES } from '../../properties/field-cases-registers.ts';
 import { LATER_COMMIT_CASES } from '../../properties/field-cases-transactions.ts';
 import { CONTROL_SCHEDULES } from '../../properties/field-controls.ts';
 import { traceOf } from '../../properties/field-words.ts';
+import { sizeOf } from '../../search.ts';
 import { accepted, fileOf, HEADER } from './words.ts';
 
 const CASES = [
@@ -74,7 +74,7 @@ const without = (trace: readonly Observation[], types: readonly ObservationType[
 const histories = fc.constantFrom(...HISTORIES);
 
 describe('one history', () => {
-  law.prop([histories, fc.subarray([...LEFT_OUT])], { numRuns: runsOf(600) })(
+  law.prop([histories, fc.subarray([...LEFT_OUT])], { numRuns: sizeOf({ sample: 120, whole: 600 }) })(
     'breaks no further rule because lines are left out',
     (trace, types) => {
       const full = violatedIn(verdictsOf(trace));
@@ -85,7 +85,7 @@ describe('one history', () => {
     },
   );
 
-  law.prop([histories, fc.subarray([...ON_THE_WAY])], { numRuns: runsOf(600) })(
+  law.prop([histories, fc.subarray([...ON_THE_WAY])], { numRuns: sizeOf({ sample: 120, whole: 600 }) })(
     'keeps no rule that it broke because lines on the way are left out',
     (trace, types) => {
       const fewer = verdictsOf(without(trace, types));
@@ -93,7 +93,7 @@ describe('one history', () => {
     },
   );
 
-  law.prop([histories, fc.string({ minLength: 1, maxLength: 20 })], { numRuns: runsOf(100) })(
+  law.prop([histories, fc.string({ minLength: 1, maxLength: 20 })], { numRuns: sizeOf({ sample: 20, whole: 100 }) })(
     'is judged alike under other names',
     (trace, suffix) => {
       const renamed = trace.map((each) => {

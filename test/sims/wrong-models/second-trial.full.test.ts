@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { verify } from '../../../index.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
-import { byLevel } from '../../level.ts';
 
 const pathOf = (name: string) => new URL(`../../corpus/wrong-models/second/${name}`, import.meta.url);
 const LABELS: Record<string, { property: string; allow: string }> = JSON.parse(
@@ -41,15 +40,11 @@ async function verdictOn(name: string) {
 }
 
 const inReach = Object.keys(LABELS).filter((name) => ![...OUT_OF_REACH, ...MISLABELLED].includes(idOf(name)));
-const names = byLevel({
-  run: inReach.filter((name) => name.startsWith('systems') || idOf(name) in REFUSED),
-  full: inReach,
-});
 
-test.each(names.filter((name) => !(idOf(name) in REFUSED)))('%s does not pass', async (name) => {
+test.each(inReach.filter((name) => !(idOf(name) in REFUSED)))('%s does not pass', async (name) => {
   expect(await verdictOn(name)).toBe(name.startsWith('drafts') ? 'not proved' : 'violated');
 });
 
-test.each(names.filter((name) => idOf(name) in REFUSED))('%s is refused', async (name) => {
+test.each(inReach.filter((name) => idOf(name) in REFUSED))('%s is refused', async (name) => {
   await expect(verdictOn(name)).rejects.toThrow(REFUSED[idOf(name)]);
 });

@@ -5,7 +5,6 @@ import { assign } from 'xstate';
 import { always, branchesOf, outputs, prove, simulate, verify } from '../../index.ts';
 import type { DraftDefinition } from '../../model/composite/draft-definition.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
-import { fullRows } from '../level.ts';
 import { type AnyStates, type Edit, edited } from './edited.ts';
 
 const { call, observe, send, start, tell } = outputs;
@@ -140,9 +139,7 @@ test.each([
     ({ PREPARED }: AnyStates) => Object.assign(PREPARED.states.HOLD.on, { CRASH: '.waiting' }),
     'usual',
   ] as const,
-  ...fullRows([
-    ['a call', ({ PREPARED }: AnyStates) => Object.assign(PREPARED.on, { CRASH: '.reading' }), 'usual'] as const,
-  ]),
+  ['a call', ({ PREPARED }: AnyStates) => Object.assign(PREPARED.on, { CRASH: '.reading' }), 'usual'] as const,
 ])('%s that is started in a crash does not outlast it', async (_, child, faults) => {
   const draft = edited({ child });
   expect(await proved(draft, 'T2', faults)).toBe('violated');

@@ -1,11 +1,11 @@
 /** On drawn drafts, nothing that is proved is refuted, and nothing that the search passes fails in the simulator. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { byLevel } from '../../../level.ts';
+import { seedOr, sizeOf } from '../../../search.ts';
 import { drawnDraft } from './drafts.ts';
 import { opinionsOn } from './engines.ts';
 
-const DRAFTS = byLevel({ run: 20, full: 240 });
+const DRAFTS = sizeOf({ sample: 20, whole: 240 });
 
 test('the prover, the search and the simulator agree', () => {
   const outcomes: string[] = [];
@@ -14,8 +14,8 @@ test('the prover, the search and the simulator agree', () => {
     outcomes.push(outcome);
     expect(contradictions).toEqual([]);
   });
-  fc.assert(agree, { numRuns: DRAFTS, unbiased: true, endOnFailure: true });
-  /** A generator of drafts that are all right, or all wrong, would test one half of the law. */
+  fc.assert(agree, { numRuns: DRAFTS, seed: seedOr(20_261_201), unbiased: true, endOnFailure: true });
+  /** A generator of drafts that are all right, or all wrong, would test one half of the property. */
   for (const wanted of ['proved', 'refuted'])
     expect(outcomes.filter((outcome) => outcome === wanted).length, wanted).toBeGreaterThanOrEqual(DRAFTS / 5);
 }, 3_600_000);

@@ -1,7 +1,7 @@
 /** A naive search is the oracle, for crashes inside a step, symmetry, Sets and liveness. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { byLevel } from '../../../level.ts';
+import { seedOr, sizeOf } from '../../../search.ts';
 import { verified } from '../fixture.ts';
 import { definitionOf, pairsFor } from './machines.ts';
 import { type Graph, graphOf, leadsToVerdict } from './search.ts';
@@ -19,7 +19,8 @@ function naiveVerdicts(graph: Graph, [first, second]: readonly [ConditionName, C
   };
 }
 
-const seeds = Array.from({ length: byLevel({ run: 1, full: 40 }) }, (_, index) => index);
+const SEED_COUNT = sizeOf({ sample: 3, whole: 40 });
+const seeds = Array.from({ length: SEED_COUNT }, (_, index) => seedOr(0) + index);
 
 test.each(seeds)(
   `the search and the seeded runs judge ${SKETCHES} sketches of seed %i as a naive search does`,

@@ -1,0 +1,40 @@
+/** The default search: seeded runs of the three references violate nothing that is required, whatever the seed is. */
+import { expect, test } from 'vitest';
+import { Campaign, type CampaignPlan, scenarioOf } from '../../../sims/run/campaign.ts';
+import type { System } from '../../../sims/system.ts';
+import { MAIN_SCENARIOS } from '../../../sims/systems/composite/scenario.ts';
+import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
+import { DelegationSystem } from '../../../sims/systems/delegation/system.ts';
+import { SAGA_SCENARIOS } from '../../../sims/systems/saga/scenario.ts';
+import { SagaSystem } from '../../../sims/systems/saga/system.ts';
+import { seedOr, sizeOf } from '../../search.ts';
+import { strictAct } from '../act-fixture.ts';
+import { composite } from '../fixture.ts';
+import { delegationDraft, exampleOf } from '../systems/delegation/fixture.ts';
+import { planOf, sagaDraft } from '../systems/saga/fixture.ts';
+
+const SEED = `${seedOr(1)}`;
+/** The whole search is as long as that of `finality sim`. */
+const RUNS = sizeOf({ sample: 500, whole: 20_000 });
+
+/** A failure shows each failing run with its property, its scenario and its choices. */
+function expectNoViolation(system: System, subject: Pick<CampaignPlan, 'act' | 'scenarios'>): void {
+  const plan = { ...subject, seed: SEED };
+  const required = system.properties.filter((each) => system.isRequired(each)).map(({ id }) => id);
+  const { failing } = new Campaign(system, plan).block(0, RUNS, false);
+  const violations = failing
+    .filter(({ property }) => required.includes(property))
+    .map((run) => ({ ...run, scenario: scenarioOf(plan, run.run).name }));
+  expect(violations, `seed ${SEED}: ${JSON.stringify(violations[0])}`).toEqual([]);
+}
+
+test('a composite', () => expectNoViolation(composite(), { act: strictAct(), scenarios: MAIN_SCENARIOS }));
+
+test.each(['purchase', 'transfers', 'hotel', 'report-upload'] as const)('the task %s', (example) => {
+  const system = new DelegationSystem(delegationDraft('gate-reference'));
+  expectNoViolation(system, { act: exampleOf(example), scenarios: DELEGATION_SCENARIOS });
+});
+
+test.each(['order-payment-shipment', 'access-revocation', 'procurement'] as const)('the workflow %s', (example) => {
+  expectNoViolation(new SagaSystem(sagaDraft('saga-reference')), { act: planOf(example), scenarios: SAGA_SCENARIOS });
+});
