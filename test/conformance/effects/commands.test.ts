@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { answerOf, kindOfCommands, shapeOfCommand } from '../../../conformance/roles/effects/database/commands.ts';
 import { encoded, onParts, wordsIn } from '../../../conformance/roles/effects/database/redis-wire.ts';
+import { seedOr } from '../../search.ts';
 
 /** The parts of each whole message in these pieces. */
 function messagesIn(...pieces: readonly Buffer[]): readonly Buffer[][] {
@@ -24,7 +25,7 @@ it('a command is read back as it was written, and no part of it is taken for a w
     expect(messagesIn(head, Buffer.concat([tail, bytes])).map(wordsIn)).toEqual(Array(2).fill(['SET', ...words]));
     expect(messagesIn(head)).toEqual([]);
   });
-  fc.assert(law, { seed: 1 });
+  fc.assert(law, { seed: seedOr(1) });
 });
 
 it.each(['_', '$-1', '*-1', ':3', '*0', '%1\r\n+a\r\n~2\r\n#t\r\n,1.5', '|1\r\n+a\r\n:1\r\n=5\r\ntxt:a', 'GET 7'])(

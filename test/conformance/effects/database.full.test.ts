@@ -7,6 +7,7 @@ import { readSpec } from '../../../conformance/roles/effects/reader/read.ts';
 import { EffectsPlayer } from '../../../conformance/roles/effects/search/player.ts';
 import type { FaultName, FaultSchedule } from '../../../conformance/search/faults.ts';
 import { PASSWORD, Postgres, serverFolder } from '../../runs/queue/postgres.ts';
+import { sizeOf } from '../../search.ts';
 import { failedIn, fileOf, flat, only, PROGRAMS, reasonIn, tester } from './tested.ts';
 
 const { tested } = tester();
@@ -22,7 +23,7 @@ const wallet = (STYLE: string, database: object = {}, more: object = {}) => ({
   ...more,
 });
 
-const REPLAYS = 20;
+const REPLAYS = sizeOf({ sample: 1, whole: 20 });
 
 /** What each replay of the schedule breaks, each in a fresh process with a fresh database. */
 async function replayed(file: object, schedule: FaultSchedule): Promise<readonly unknown[]> {

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { jsonText, losesDigits } from '../../../io/exact-json.ts';
 import { asText, filled, jsonIn, pointedAt } from '../../../io/values.ts';
+import { seedOr } from '../../search.ts';
 
 test('an integer of an answer keeps its digits in a path, a text and a body', () => {
   const law = fc.property(fc.bigInt(-(2n ** 80n), 2n ** 80n), (id) => {
@@ -9,7 +10,7 @@ test('an integer of an answer keeps its digits in a path, a text and a body', ()
     expect(asText(kept)).toBe(`${id}`);
     expect(jsonText(filled(['{id}', 'p/{id}'], () => kept))).toBe(`[${id},"p/${id}"]`);
   });
-  fc.assert(law, { seed: 53 });
+  fc.assert(law, { seed: seedOr(53) });
 });
 
 test('what JavaScript writes loses no digit, and is read beside a long integer as JavaScript reads it', () => {
@@ -17,7 +18,7 @@ test('what JavaScript writes loses no digit, and is read beside a long integer a
     expect(losesDigits(text, [])).toBe(false);
     expect(jsonText(jsonIn(`[9007199254740993,${text}]`))).toBe(`[9007199254740993,${text}]`);
   });
-  fc.assert(law, { seed: 53 });
+  fc.assert(law, { seed: seedOr(53) });
 });
 
 test('a number loses digits if its value changes, not its spelling', () => {

@@ -1,13 +1,13 @@
 /** Files as a user first writes them get their verdict, or are told which member they lack. With that member they get it. */
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { inCorpus } from '../../corpus.ts';
 import { CHARGE, failedIn, flat, HEAD, only, PROGRAMS, reasonIn, script, tester } from './tested.ts';
 
 const { tested } = tester();
 
 const served = (program: string, serve: object = {}) => ({
   ...HEAD,
-  cwd: join(PROGRAMS, 'reports'),
+  cwd: inCorpus('effects/reports'),
   env: { DB: '{dir}/app.db', WEBHOOK_SECRET: 'made-up' },
   serve: { run: `python3 -B ${program}.py`, port: 'env:PORT', ...serve },
 });

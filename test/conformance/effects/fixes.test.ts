@@ -7,21 +7,22 @@ import { FILE } from '../../../conformance/roles/effects/advice/file-causes.ts';
 /** Each runs faulty programs, names their reasons, and runs their repaired twins. */
 const WITH_TWINS = [
   '../../examples/a2a/buyer.slow',
-  'answers.slow',
+  'answers.full',
   'causes.full',
   'clock/search.full',
   'database.full',
   'first-files.full',
-  'model-written.slow',
+  'known-faults/first-batch.slow',
+  'known-faults/queues.full',
   'names.full',
-  'provider.slow',
+  'provider.full',
   'quiet.full',
   'redis.full',
   'rules.slow',
   'webhooks.slow',
+  'workers/jobs.full',
   'workers/jobs.slow',
   'workers/polling.full',
-  'workers/queues.full',
 ];
 
 test('every fix of a program belongs to a reason that a test with twins expects', () => {

@@ -3,6 +3,7 @@ import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bodyOf } from '../../../conformance/roles/effects/provider/body.ts';
+import { seedOr } from '../../search.ts';
 import { mock } from './mock.ts';
 
 describe('a plain service', () => {
@@ -89,7 +90,7 @@ describe('an undo', () => {
         if (part <= left) left -= part;
       }
     });
-    return fc.assert(law, { seed: 1, numRuns: 60 });
+    return fc.assert(law, { seed: seedOr(1), numRuns: 60 });
   });
 });
 

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readSpec } from '../../../conformance/roles/effects/reader/read.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
-import { byLevel } from '../../level.ts';
+import { seedOr, sizeOf } from '../../search.ts';
 import { parcels } from './small-programs.ts';
 import { CHARGE, failedIn, fileOf, flat, only, reasonIn, script, tester } from './tested.ts';
 
@@ -135,10 +135,10 @@ describe('a slip in any one word of a red file does not make it green', () => {
     const { services, effects, outcome } = file;
     const text = JSON.stringify({ services, effects, outcome });
     const words = fc.shuffledSubarray([...text.matchAll(/(?<=["/{:?])[A-Za-z][\w-]*/g)], {
-      minLength: byLevel({ run: 5, full: 20 }),
+      minLength: 20,
     });
-    const [chosen = []] = fc.sample(words, { seed: 21, numRuns: 1 });
-    for (const { index, 0: word } of byLevel({ run: chosen.slice(0, 5), full: chosen })) {
+    const [chosen = []] = fc.sample(words, { seed: seedOr(21), numRuns: 1 });
+    for (const { index, 0: word } of sizeOf({ sample: chosen.slice(0, 5), whole: chosen })) {
       if (['true', 'false'].includes(word)) continue;
       const slipped = { ...file, ...JSON.parse(`${text.slice(0, index + 1)}x${text.slice(index + 1)}`) };
       if (readSpec(slipped).ok) expect((await tested(slipped)).exitCode, `${word} at ${index}`).not.toBe(0);

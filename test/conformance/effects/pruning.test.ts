@@ -6,6 +6,7 @@ import { prunedSingles } from '../../../conformance/roles/effects/search/pruning
 import type { Run } from '../../../conformance/roles/effects/search/run.ts';
 import { Injector } from '../../../conformance/search/injector.ts';
 import { childrenOf } from '../../../conformance/search/tree.ts';
+import { seedOr } from '../../search.ts';
 
 const tablesIn = (text: string) => tablesOf(shapeOf(text), kindOf(shapeOf(text)) === 'read' ? 'read' : 'write');
 
@@ -57,5 +58,5 @@ it('the first of each write is always kept', () => {
     const firsts = statements.filter((each) => !each.startsWith('select')).map((each) => `${each}#1`);
     expect(keptOf(statements)).toEqual(expect.arrayContaining(firsts));
   });
-  fc.assert(law, { seed: 1, numRuns: 30 });
+  fc.assert(law, { seed: seedOr(1), numRuns: 30 });
 });

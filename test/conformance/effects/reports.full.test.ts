@@ -1,10 +1,10 @@
 /** Public bug reports, each as a model-written program with its repaired twin, under files with actions. */
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { failedIn, HEAD, only, PROGRAMS, reasonIn, tester } from './tested.ts';
+import { inCorpus } from '../../corpus.ts';
+import { failedIn, HEAD, only, reasonIn, tester } from './tested.ts';
 
 const { tested } = tester();
-const cwd = join(PROGRAMS, 'reports');
+const cwd = inCorpus('effects/reports');
 const served = (name: string) => ({ serve: { run: `python3 -B ${name}.py`, port: 'env:PORT' } });
 
 const FILES: Readonly<Record<string, (program: string) => object>> = {

@@ -1,9 +1,13 @@
-/** Every rule has a faulty program that only it catches, and a right twin. On every change they get only the faults that matter. */
+/**
+ * Every rule has a faulty program that only it catches, and a right twin. `.ci/run` has a few of them, for scripts, resources and actions.
+ * `.ci/full` has all, and gives the twins every single fault. `.ci/search` gives them pairs too.
+ */
 import { describe, expect, it } from 'vitest';
 import { RULES } from '../../../conformance/roles/effects/check/rules/index.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
 import type { FaultName } from '../../../conformance/search/faults.ts';
-import { byLevel, IS_FULL } from '../../level.ts';
+import { byLevel, IS_FULL, sample } from '../../level.ts';
+import { sizeOf } from '../../search.ts';
 import { failedIn, fileOf, only, reasonIn, tester } from './tested.ts';
 
 const { tested } = tester();
@@ -74,14 +78,17 @@ describe('a faulty program', () => {
     expect(rulesIn(MUTANTS.flatMap(([, , , fails]) => fails)).sort()).toEqual([...RULES].sort());
   });
 
-  it.each(MUTANTS)('%s with %s is caught by %s, and by one rule only', async (file, MUTANT, fault, fails, cause) => {
-    const { result, exitCode } = await tested({ ...FILES[file], env: { MUTANT }, ...only(fault) });
-    expect([failedIn(result), exitCode]).toEqual([fails, 1]);
-    const { finding } = result.cases.find(({ id }) => id === fails[0]) ?? {};
-    expect(finding?.cause).toMatch(cause);
-    if (MUTANT in REASONS) expect(reasonIn(result, fails[0] ?? '')).toBe(REASONS[MUTANT]);
-    expect(finding?.reproduced).toEqual([3, 3]);
-  });
+  it.each(sample(MUTANTS, 4, 1))(
+    '%s with %s is caught by %s, and by one rule only',
+    async (file, MUTANT, fault, fails, cause) => {
+      const { result, exitCode } = await tested({ ...FILES[file], env: { MUTANT }, ...only(fault) });
+      expect([failedIn(result), exitCode]).toEqual([fails, 1]);
+      const { finding } = result.cases.find(({ id }) => id === fails[0]) ?? {};
+      expect(finding?.cause).toMatch(cause);
+      if (MUTANT in REASONS) expect(reasonIn(result, fails[0] ?? '')).toBe(REASONS[MUTANT]);
+      expect(finding?.reproduced).toEqual([3, 3]);
+    },
+  );
 
   it('that keeps its payments in memory loses one that it has acknowledged', async () => {
     const { result } = await tested(
@@ -94,15 +101,18 @@ describe('a faulty program', () => {
 });
 
 describe('the right twin', () => {
-  it.each(Object.keys(FILES).filter((name) => IS_FULL || name !== 'tickets'))('%s holds', async (name) => {
-    const faults = MUTANTS.flatMap(([file, , fault]) => (file === name ? [fault] : []));
-    const { text, exitCode, result } = await tested(
-      { ...FILES[name], ...byLevel({ run: only(...faults), full: {} }) },
-      { depth: byLevel({ run: 1, full: ['batch', 'counted', 'tickets'].includes(name) ? 1 : 2 }) },
-    );
-    expect(exitCode, text).toBe(0);
-    expect(result.profile).toBe({ payments: 'strict', notes: 'mitigation' }[name] ?? null);
-  });
+  it.each(Object.keys(FILES).filter((name) => IS_FULL || ['checkout', 'notes'].includes(name)))(
+    '%s holds',
+    async (name) => {
+      const faults = MUTANTS.flatMap(([file, , fault]) => (file === name ? [fault] : []));
+      const { text, exitCode, result } = await tested(
+        { ...FILES[name], ...byLevel({ run: only(...faults), full: {} }) },
+        { depth: sizeOf({ sample: 1, whole: ['batch', 'counted', 'tickets'].includes(name) ? 1 : 2 }) },
+      );
+      expect(exitCode, text).toBe(0);
+      expect(result.profile).toBe({ payments: 'strict', notes: 'mitigation' }[name] ?? null);
+    },
+  );
 
   it('of a tool that promises nothing only gets a warning for its repeats', async () => {
     const { exitCode, result } = await tested({

@@ -1,5 +1,6 @@
 /** A store on PostgreSQL: reuse and pruning lose none of its faults, and its worker is under test. */
 import { describe, expect, it } from 'vitest';
+import { sizeOf } from '../../search.ts';
 import { bothWays } from './reuse.ts';
 import { failedIn, fileOf, only, tester } from './tested.ts';
 
@@ -16,8 +17,9 @@ it.each(['checksThenTakes', 'noLock'])(
   },
 );
 
-it('the right store holds under every fault', async () => {
-  const { exitCode, text } = await files.tested(STORE);
+it('the right store holds', async () => {
+  const faults = sizeOf({ sample: only('rival'), whole: {} });
+  const { exitCode, text } = await files.tested({ ...STORE, ...faults });
   expect(exitCode, text).toBe(0);
 });
 

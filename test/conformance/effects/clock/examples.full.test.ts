@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import { sampleOf, sizeOf } from '../../../search.ts';
 import { EXAMPLES, installExamples } from '../examples.ts';
 import { only, tester } from '../tested.ts';
 import { fileAt } from './files.ts';
@@ -10,14 +11,16 @@ const { tested, written, folder } = tester();
 const TIMED = { version: 2, clock: '2d', passEnv: [], ...only('time-passes', 'kill-after') };
 beforeAll(installExamples);
 
-it.each([
+const RIGHT_EXAMPLES = [
   ['checkout.effects.json', { STYLE: 'careful' }],
   ['python.effects.json', { KEYED: '1' }],
   ['java.effects.json', { KEYED: '1' }],
   ['agent.effects.json', { KEYED: '1' }],
   ['tools.effects.json', { KEYED: '1' }],
   ['../a2a/buyer/buyer.effects.yaml', { CLIENT: 'careful' }],
-])('%s stays green', async (name, env) => {
+] as const;
+
+it.each(sampleOf(RIGHT_EXAMPLES, 2))('%s stays green', async (name, env) => {
   const file = fileAt(join(EXAMPLES, name));
   const { exitCode, text } = await tested({ ...file, ...TIMED, env: { ...file.env, ...env } }, { jobs: 2 });
   expect(exitCode, text).toBe(0);
@@ -30,7 +33,7 @@ it('no timeout fires while the kernel has half of a request', async () => {
     env: { KEYED: '1' },
     ...only('kill-after'),
   };
-  for (let round = 0; round < 15; round++)
+  for (let round = 0; round < sizeOf({ sample: 3, whole: 15 }); round++)
     expect((await tested(file, { jobs: 2 })).text).toContain('1 fault: 1 of 1 run, 0 failed');
 });
 

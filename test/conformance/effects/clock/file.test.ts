@@ -9,6 +9,7 @@ import { Jumps } from '../../../../conformance/roles/effects/search/jumps.ts';
 import type { Run } from '../../../../conformance/roles/effects/search/run.ts';
 import { scopeOf } from '../../../../conformance/roles/effects/search/scope.ts';
 import { formOfFile } from '../../../../runs/fingerprints/test-form.ts';
+import { seedOr } from '../../../search.ts';
 import { only, script } from '../tested.ts';
 import { EXPIRY, fileAt } from './files.ts';
 
@@ -79,5 +80,5 @@ it('finds the least jump that outlasts a lease, also if the caller gives up late
       expect(run?.time?.jumpMs).toBe(JUMPS.find((each) => each > lease));
     },
   );
-  await fc.assert(law, { seed: 1 });
+  await fc.assert(law, { seed: seedOr(1) });
 });

@@ -6,11 +6,13 @@ import { specOf } from '../../../../conformance/roles/effects/reader/defaults.ts
 import { EffectsPlayer } from '../../../../conformance/roles/effects/search/player.ts';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
 import { pooled } from '../../../../conformance/search/pooled.ts';
+import { sizeOf } from '../../../search.ts';
 import { installIn } from '../examples.ts';
 import { CAN_CONTAIN, failedIn, flat, only, tester } from '../tested.ts';
 import { BASE, EXPIRY, fileAt, twin } from './files.ts';
 
 const { tested, folder } = tester();
+const REPLAYS = sizeOf({ sample: 1, whole: 20 });
 const served = (run: string) => ({ cwd: BASE.cwd, serve: { run, port: 'env:PORT' } });
 const RUNTIMES: Readonly<Record<string, Partial<EffectsFile>>> = {
   setTimeout: {},
@@ -33,7 +35,7 @@ describe.each(Object.entries(RUNTIMES))('an expiry on %s', (_, changes) => {
     expect(exitCode, text).toBe(0);
   });
 
-  it('fails after 16 minutes if it does not, and so do 20 replays, four at a time', async () => {
+  it('fails after 16 minutes if it does not, and so do its replays', async () => {
     const wrong = twin(file, false);
     const { result, text, schedules } = await tested(wrong, { jobs: 2, failFast: true });
     expect(failedIn(result), text).toEqual(['EFFECT-BOOKS.payment']);
@@ -42,9 +44,9 @@ describe.each(Object.entries(RUNTIMES))('an expiry on %s', (_, changes) => {
     expect(flat(text)).toContain('16 minutes pass');
     const player = new EffectsPlayer({ spec: specOf(wrong), here: folder, isContained: CAN_CONTAIN });
     const root = await player.play([], undefined);
-    const runs = await pooled(Array(20).fill(steps), 4, (each) => player.play(each, root)).finally(() =>
+    const runs = await pooled(Array(REPLAYS).fill(steps), 4, (each) => player.play(each, root)).finally(() =>
       player.close(),
     );
-    expect(runs.map(({ broken }) => broken)).toEqual(Array(20).fill(['EFFECT-BOOKS.payment']));
+    expect(runs.map(({ broken }) => broken)).toEqual(Array(REPLAYS).fill(['EFFECT-BOOKS.payment']));
   });
 });

@@ -16,6 +16,7 @@ import { Redis } from '../../../../conformance/roles/effects/database/redis.ts';
 import { encoded } from '../../../../conformance/roles/effects/database/redis-wire.ts';
 import { DatabaseServer } from '../../../../conformance/roles/effects/database/server.ts';
 import type { DatabaseKind } from '../../../../conformance/roles/effects/file/flow-schema.ts';
+import { seedOr } from '../../../search.ts';
 import { KINDS, opened, usersServer } from './servers.ts';
 
 const SERVERS = { postgres: await usersServer('postgres'), mysql: await usersServer('mysql') };
@@ -100,7 +101,7 @@ describe.each(KINDS)('%s', (kind) => {
     const law = fc.asyncProperty(steps, async (session) => {
       expect(await answersOf(kind, through, session)).toEqual(await answersOf(kind, direct, session));
     });
-    await fc.assert(law, { seed: 1, numRuns: 40, endOnFailure: true });
+    await fc.assert(law, { seed: seedOr(1), numRuns: 40, endOnFailure: true });
   });
 });
 
@@ -192,7 +193,7 @@ describe('Redis', () => {
         expect(await session(through, ['FLUSHALL', ...lines])).toBe(await session(direct, ['FLUSHALL', ...lines]));
       },
     );
-    await fc.assert(law, { seed: 1, numRuns: 150, endOnFailure: true });
+    await fc.assert(law, { seed: seedOr(1), numRuns: 150, endOnFailure: true });
   });
 
   it('carries out all commands that came before a close', async () => {

@@ -7,6 +7,7 @@ import { relayedSigns } from '../../../../conformance/roles/effects/learn/relaye
 import { readSpec } from '../../../../conformance/roles/effects/reader/read.ts';
 import { EFFECTS, type EffectsFile } from '../../../../conformance/roles/index.ts';
 import { ENCODINGS } from '../../../model/saved-forms.ts';
+import { seedOr } from '../../../search.ts';
 
 const NOTHING = { command: [], here: '.', isContained: false, variables: [], upstreams: {}, serve: undefined };
 
@@ -100,7 +101,7 @@ describe('a HAR file', () => {
           for (const secret of secrets) expect(printed).not.toContain(secret);
         },
       ),
-      { seed: 1, numRuns: 25 },
+      { seed: seedOr(1), numRuns: 25 },
     ));
 
   it('gives the same draft however it was saved', async () => {
@@ -235,7 +236,7 @@ it('a file with any member replaced gives a draft that the reader accepts, or an
     fc.asyncProperty(files, fc.nat(300), fc.jsonValue({ maxDepth: 1 }), async (...parts) => {
       expect(await learnt(damaged(...parts))).toBeTruthy();
     }),
-    { seed: 1, numRuns: 100 },
+    { seed: seedOr(1), numRuns: 100 },
   );
 });
 

@@ -63,7 +63,7 @@ export const scriptOnTable = (
   ...more,
 });
 
-export const pathOfQueue = (queue: string): string => join(QUEUES, `${queue}.effects.yaml`);
+const pathOfQueue = (queue: string): string => join(QUEUES, `${queue}.effects.yaml`);
 
 export const CLOCKS = [
   ['without a clock', {}],

@@ -1,13 +1,10 @@
-/** Workers that poll slowly, or that run several consumers, and programs that the clock once broke. All are model-written. */
-import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
+/** Workers that poll slowly. All are model-written. */
 import { describe, expect, test } from 'vitest';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
-import { fileAt, twin } from '../clock/files.ts';
 import { failedIn, flat, reasonIn, tester } from '../tested.ts';
-import { BANK, PAY, PROGRAMS, scriptOnTable, shopOnFiles } from './files.ts';
+import { BANK, PAY, scriptOnTable, shopOnFiles } from './files.ts';
 
-const { tested, folder } = tester();
+const { tested } = tester();
 
 async function expectPass(file: EffectsFile, only: string): Promise<void> {
   const { exitCode, text } = await tested(file, { only, jobs: 2 });
@@ -61,47 +58,3 @@ test('a server that works in a thread gets its cancel while the job is pending',
     },
     'repeat',
   ));
-
-describe('two consumers of one process get the same job', () => {
-  const runner = fileAt(join(PROGRAMS, 'runner.effects.yaml'));
-
-  test("and the loser ends the winner's run", async () => {
-    const { result, text } = await tested(twin(runner, false), { only: 'rival', jobs: 2, failFast: true });
-    expect(failedIn(result), text).toEqual(['EFFECT-ACK.finished']);
-  });
-
-  test('and the repaired loser does nothing', async () => {
-    const { exitCode, text } = await tested(twin(runner, true), { jobs: 2 });
-    expect(exitCode, text).toBe(0);
-    expect(flat(text)).not.toMatch(/got no faults: .*insert into records/);
-  });
-});
-
-describe('under a clock', () => {
-  const withoutKeys = { ...BANK, services: { bank: { env: 'BANK_URL' } } };
-  const compiled = (name: string, ...flags: readonly string[]): string => {
-    execFileSync('cc', ['-O2', ...flags, join(PROGRAMS, `${name}.c`), '-o', join(folder, name)]);
-    return join(folder, name);
-  };
-
-  test('no step fires the watchdog of a healthy worker', () =>
-    expectPass(shopOnFiles('right', 3, { clock: '2d' }), 'kill-before'));
-
-  test("no sleeping thread takes the main thread's alarm", () =>
-    expectPass({ ...withoutKeys, clock: '1m', run: 'python3 -B alarm.py' }, 'refused'));
-
-  test('a fortified recv times out', async () => {
-    const run = compiled('impatient', '-D_FORTIFY_SOURCE=2');
-    const { result, text } = await tested(
-      { ...withoutKeys, clock: '5m', run, without: ['kill-after'] },
-      { only: 'time-passes' },
-    );
-    expect(failedIn(result), text).toContain('SAGA-DOUBLE.charge');
-  });
-
-  /** The program names a version of the symbol that only x86-64 has. */
-  test.runIf(process.arch === 'x64')('a new file is new to a program that was built for an old glibc', () => {
-    const run = `curl -sf -X POST $BANK_URL/charges && ${compiled('age')} {dir}/lock`;
-    return expectPass({ ...withoutKeys, clock: '1h', run }, 'refused');
-  });
-});

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { layoutOf } from '../../../reports/html/figure/layout.ts';
-import { byLevel } from '../../level.ts';
+import { seedOr, sizeOf } from '../../search.ts';
 import { HEAD, PROGRAMS, tester } from './tested.ts';
 
 const { tested, written, folder } = tester();
@@ -45,5 +45,5 @@ test('events are drawn in the order in which they happened, each in the lane of 
     expect(two?.from).toBeGreaterThan(Number(one?.from));
     expect(two?.to).toBeLessThan(Number(one?.to));
   });
-  await fc.assert(law, { seed: 1, numRuns: byLevel({ run: 1, full: 8 }), endOnFailure: true });
+  await fc.assert(law, { seed: seedOr(1), numRuns: sizeOf({ sample: 2, whole: 8 }), endOnFailure: true });
 });

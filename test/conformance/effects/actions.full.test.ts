@@ -1,6 +1,5 @@
 /** What a file can say of an action: its amount, who may succeed, and what a wrong name or route does to the verdict. */
 import { describe, expect, it } from 'vitest';
-import { fullRows, fullTest } from '../../level.ts';
 import { failedIn, fileOf, flat, only, tester } from './tested.ts';
 
 const { tested } = tester();
@@ -33,28 +32,26 @@ describe('amounts and refusals', () => {
       'EFFECT-AMOUNT.charge',
       '900 of charge was given back, and goodwill is for 300',
     ],
-    ...fullRows([
-      ['givesAgain', {}, 'EFFECT-AMOUNT.charge', '600 of charge was given back'],
-      ['', { pay: { ...pay, amount: 9 } }, 'EFFECT-AMOUNT.charge', '900 of charge was taken, and pay is for 9'],
-      [
-        'grantsAll',
-        { windfall: { call: 'POST /carts/{cart}/windfall', atMost: 0 } },
-        'EFFECT-OVERSOLD.windfall',
-        'must be refused',
-      ],
-    ] as const),
+    ['givesAgain', {}, 'EFFECT-AMOUNT.charge', '600 of charge was given back'],
+    ['', { pay: { ...pay, amount: 9 } }, 'EFFECT-AMOUNT.charge', '900 of charge was taken, and pay is for 9'],
+    [
+      'grantsAll',
+      { windfall: { call: 'POST /carts/{cart}/windfall', atMost: 0 } },
+      'EFFECT-OVERSOLD.windfall',
+      'must be refused',
+    ],
   ])('"%s" with %j breaks %s', async (mutant, more, rule, harm) => {
     const { result, text } = await tested({ ...file(mutant, more), books: undefined });
     expect([failedIn(result), flat(text)]).toEqual([[rule], expect.stringContaining(harm)]);
   });
 
-  fullTest('the right twin holds', async () => {
+  it('the right twin holds', async () => {
     const { exitCode, text } = await tested({ ...file(''), ...only('repeat', 'followed', 'reply-lost', 'down') });
     expect(exitCode, text).toBe(0);
   });
 });
 
-fullTest('a seat that was given back may be sold again', async () => {
+it('a seat that was given back may be sold again', async () => {
   const actions = {
     pay: { ...pay, atMost: 1 },
     refund: back('refund', {}),
@@ -64,7 +61,7 @@ fullTest('a seat that was given back may be sold again', async () => {
   expect(exitCode, text).toBe(0);
 });
 
-fullTest('a name that only another action finds does not hide a failure', async () => {
+it('a name that only another action finds does not hide a failure', async () => {
   const { result, text } = await tested({
     ...TICKETS,
     env: { MUTANT: 'givesAll' },
@@ -88,7 +85,7 @@ fullTest('a name that only another action finds does not hide a failure', async 
   expect(failedIn(result), text).toEqual(['EFFECT-AMOUNT.charge']);
 });
 
-fullTest('a server that is never "ready" is not said to hang', async () => {
+it('a server that is never "ready" is not said to hang', async () => {
   const { exitCode, text } = await tested({
     ...TICKETS,
     actions: { pay },

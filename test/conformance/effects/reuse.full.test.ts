@@ -1,6 +1,6 @@
 /** Reuse of a process loses no finding and adds none, also where the process remembers earlier orders. */
 import { expect, it } from 'vitest';
-import { fullRows } from '../../level.ts';
+import { searchRows } from '../../search.ts';
 import { bothWays, kiosk } from './reuse.ts';
 import { tester } from './tested.ts';
 
@@ -21,13 +21,11 @@ it('a call that an old process happens to make while a rival is prepared becomes
 
 it.each<readonly [string, object, number]>([
   ['the stock runs out', kiosk('sells-out', 'repeat'), 1],
-  ...fullRows([
-    ['an error stops it for good', kiosk('breaker', 'refused', 'error-before', 'reply-lost', 'error-after'), 1],
-    ['only its first request fills a cache', kiosk('cold-cache', 'error-before', 'repeat'), 1],
-    ['only its first requests race', kiosk('lazy-locks', 'overlap', 'repeat'), 1],
-    ['it calls the provider for earlier orders', kiosk('reconciles', 'refused', 'reply-lost', 'repeat'), 0],
-    ['it gets every fault', kiosk('right'), 0],
-  ] as const),
+  ['an error stops it for good', kiosk('breaker', 'refused', 'error-before', 'reply-lost', 'error-after'), 1],
+  ['only its first request fills a cache', kiosk('cold-cache', 'error-before', 'repeat'), 1],
+  ['only its first requests race', kiosk('lazy-locks', 'overlap', 'repeat'), 1],
+  ['it calls the provider for earlier orders', kiosk('reconciles', 'refused', 'reply-lost', 'repeat'), 0],
+  ...searchRows([['it gets every fault', kiosk('right'), 0]] as const),
 ])('the verdict is that of fresh processes if %s', async (_, file, exitCode) => {
   const { fresh, reused } = await bothWays(files, file);
   expect(fresh.seen.exitCode).toBe(exitCode);

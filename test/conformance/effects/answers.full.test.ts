@@ -1,7 +1,6 @@
 /** What a file says about the answers of a real server, and what the run asks if it says nothing. */
 import { describe, expect, it } from 'vitest';
 import type { FaultName } from '../../../conformance/search/faults.ts';
-import { fullTest } from '../../level.ts';
 import { failedIn, flat, HEAD, only, PROGRAMS, reasonIn, script, tester } from './tested.ts';
 
 const { tested } = tester();
@@ -36,11 +35,11 @@ describe('an outcome in the body of a 200', () => {
     expect(result.search?.levels[1]).toMatchObject({ ran: 2, failed: 1, notJudged: 0 });
   });
 
-  fullTest('and the right twin holds under every fault', async () => {
+  it('and the right twin holds under every fault', async () => {
     expect((await served({}, {}, [], { answers: IN_BODY, without: [] })).exitCode).toBe(0);
   });
 
-  fullTest('stays a failure if it is the usual answer, with another time', async () => {
+  it('stays a failure if it is the usual answer, with another time', async () => {
     expect(failedIn((await served({ STYLE: 'untrue' }, {}, ['refused'])).result)).toEqual(['SAGA-SUCCESS.charge']);
   });
 
@@ -56,7 +55,7 @@ describe('a redirect', () => {
     expect((await served({ STYLE: 'redirect' }, meanings, ['refused'])).exitCode).toBe(0);
   });
 
-  fullTest('to another page than usual is asked for', async () => {
+  it('to another page than usual is asked for', async () => {
     const { exitCode, text } = await served({ STYLE: 'redirect' }, {}, ['refused']);
     expect([exitCode, flat(text)]).toEqual([2, expect.stringContaining('303 to /failed')]);
   });
@@ -74,7 +73,7 @@ describe('a pending request', () => {
     expect((await served({ STYLE: 'queued' }, pending, ['refused'], { limits: { settleMs: 2_000 } })).exitCode).toBe(0);
   });
 
-  fullTest('must be done in the end without one', async () => {
+  it('must be done in the end without one', async () => {
     const { result } = await served({ STYLE: 'queued', MUTANT: 'yes' }, pending, []);
     expect(failedIn(result)).toEqual(['SAGA-SUCCESS.charge']);
   });
@@ -84,7 +83,7 @@ it('the key has the form that the file chooses, and keeps it in a repeat', async
   expect((await served({ STYLE: 'quoted' }, IN_BODY, ['repeat'], { keyForm: 'quoted' })).exitCode).toBe(0);
 });
 
-fullTest('a server that rejects the form of the key gets another, unless the file chooses one', async () => {
+it('a server that rejects the form of the key gets another, unless the file chooses one', async () => {
   expect((await served({ STYLE: 'quoted' }, IN_BODY, ['repeat'])).exitCode).toBe(0);
   const { result } = await served({ STYLE: 'quoted' }, IN_BODY, ['repeat'], { keyForm: 'plain' });
   expect(failedIn(result)).toEqual(['EFFECT-WORKS']);

@@ -1,31 +1,9 @@
-/** The programs of the blind trial: each fault is caught by the schedule that first caught it, which its right design holds. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+/** The programs of the first blind trial: each fault is caught by the schedule that first caught it, which its right design holds. */
 import { expect, test } from 'vitest';
-import { sample } from '../../level.ts';
-import { failedIn, fileOf, flat, reasonIn, tester } from './tested.ts';
-
-interface Caught {
-  readonly broke?: string;
-  readonly steps?: readonly object[];
-}
-
-const FOLDER = fileURLToPath(new URL('../../corpus/effects', import.meta.url));
-const firstRun: Record<string, Record<string, Caught>> = JSON.parse(
-  readFileSync(join(FOLDER, 'first-run.json'), 'utf8'),
-);
-
-/** What the first run missed. */
-const CAUGHT_SINCE: Readonly<Record<string, Caught>> = {
-  'any-tool-error-is-no': {
-    broke: 'SAGA-LEAK.flight',
-    steps: [
-      { at: 'flight.do#1', fault: 'reply-lost' },
-      { at: 'flight.do#2', fault: 'throttled' },
-    ],
-  },
-};
+import { sample } from '../../../level.ts';
+import { failedIn, flat, reasonIn } from '../tested.ts';
+import { FIRST_BATCH } from './batches.ts';
+import { replayerOf } from './replay.ts';
 
 /** The reason that fits what expected.json says of each fault, and words of its cause. Model-labelled. */
 const CAUSES: readonly (readonly [code: string, words: string, variants: readonly string[]])[] = [
@@ -81,24 +59,17 @@ const CAUSES: readonly (readonly [code: string, words: string, variants: readonl
   ['twice/restart', 'then the program was killed', ['keys-not-reloaded']],
 ];
 
-const faults = Object.entries(firstRun).flatMap(([program, variants]) =>
-  Object.entries(variants)
-    .filter(([variant]) => variant !== 'right')
-    .map(([variant, caught]) => ({ program, variant, ...(CAUGHT_SINCE[variant] ?? caught) })),
-);
-const { tested, written } = tester();
+const faults = FIRST_BATCH.faults.map((fault) => ({ fault, variant: fault.name.split('/')[1] ?? '' }));
+const { expectCaught, replay } = replayerOf(FIRST_BATCH);
 
 test('each of the 40 faults has one cause', () => {
   expect(CAUSES.flatMap(([, , variants]) => variants).sort()).toEqual(faults.map(({ variant }) => variant).sort());
   expect(faults).toHaveLength(40);
 });
 
-test.each(sample(faults, 11))('$program with $variant breaks $broke', async ({ program, variant, broke, steps }) => {
-  const file = fileOf('program', join(FOLDER, program));
-  const failure = { format: 'composite-finality/effects-failure', version: 1, target: program, breaks: [broke], steps };
-  const schedule = written(failure, `${variant}.json`);
-  const played = (VARIANT: string) => tested({ ...file, passEnv: [], env: { ...file.env, VARIANT } }, { schedule });
-  const [faulty, right] = [await played(variant), await played('right')];
+test.each(sample(faults, 11))('$fault.name breaks $fault.rules', async ({ fault, variant }) => {
+  const [broke] = fault.rules;
+  const [faulty, right] = [await expectCaught(fault), await replay(fault.name, 'repaired')];
   expect(failedIn(faulty.result)).toContain(broke);
   const firstScreen = faulty.text.split('\n').slice(0, 10).join('\n');
   expect(firstScreen).toMatch(/^FAIL {2}\S.*^ {2}Cause {3}\S/ms);

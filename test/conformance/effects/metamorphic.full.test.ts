@@ -1,10 +1,10 @@
 /**
  * Each test changes a program or its file in a way that must not matter, and compares the two searches. So no expected verdict is
- * needed. On every change, each kind of change is tried on one program that it once misjudged; `.ci/full` tries all.
+ * needed. `.ci/full` tries each kind of change on a program that it once misjudged, and on a sample of the others. `.ci/search` tries all.
  */
 import { describe, expect, test } from 'vitest';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
-import { IS_FULL } from '../../level.ts';
+import { sampleOf } from '../../search.ts';
 import {
   gatewayAsActions,
   gatewayAsResource,
@@ -103,8 +103,10 @@ function outcomeOf(file: EffectsFile, only: string): Promise<Outcome> {
   return outcome;
 }
 
-const sampled = (programs: readonly Program[], name?: string): readonly Program[] =>
-  programs.filter((program) => IS_FULL || program.name === name);
+/** Every fourth program, and those that are named. */
+const sampled = (programs: readonly Program[], ...names: readonly string[]): readonly Program[] => [
+  ...new Set([...programs.filter(({ name }) => names.includes(name)), ...sampleOf(programs, 4)]),
+];
 
 async function expectSameVerdict({ file, only }: Program, changed: EffectsFile): Promise<void> {
   const before = await outcomeOf(file, only);
@@ -126,7 +128,7 @@ test('there are at least 30 programs', () => {
 describe('the same rules fail in the other form of file', () => {
   const rulesIn = ({ failed }: Outcome) => [...new Set(failed.map((id) => id.split('.')[0]))];
 
-  test.each(IS_FULL ? ['races', 'agrees', 'careful'] : ['races'])('gateway %s', async (style) => {
+  test.each(['races', 'agrees', 'careful'])('gateway %s', async (style) => {
     const asResource = await outcomeOf(gatewayAsResource(style), 'race,opposite');
     const asActions = await outcomeOf(gatewayAsActions(style), 'rival,followed');
     expect([asActions.exitCode, rulesIn(asActions)]).toEqual([asResource.exitCode, rulesIn(asResource)]);
@@ -134,7 +136,7 @@ describe('the same rules fail in the other form of file', () => {
 });
 
 describe('a clock loses no finding', () => {
-  test.each(sampled(PROGRAMS, 'seat with an invariant overbooks'))('$name', (program) =>
+  test.each(sampled(PROGRAMS, 'seat with an invariant overbooks', 'gateway refunds'))('$name', (program) =>
     expectNothingLost(program, { ...program.file, clock: '10m' }),
   );
 });

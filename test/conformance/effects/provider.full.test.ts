@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { PRESETS } from '../../../conformance/roles/effects/provider/presets/index.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
 import { type FaultName, QUIRKS } from '../../../conformance/search/faults.ts';
-import { byLevel, IS_FULL } from '../../level.ts';
+import { sizeOf } from '../../search.ts';
 import { failedIn, fileOf, flat, HEAD, only, PROGRAMS, reasonIn, script, tester } from './tested.ts';
 
 const { tested } = tester();
@@ -34,25 +34,27 @@ describe('a till on the Stripe preset', () => {
     );
   });
 
-  it.each(byLevel({ run: MUTANTS.slice(0, 3), full: MUTANTS }))(
-    'with %s is caught by %s',
-    async (MUTANT, faults, rule, reason) => {
-      const depth = faults[0] === 'refund-fails' ? 2 : 1;
-      const { result } = await tested(
-        { ...till, env: { MUTANT }, ...only(...faults) },
-        { depth, failFast: true, jobs: 1 },
-      );
-      expect([failedIn(result), reasonIn(result, `${rule}.pay`)]).toEqual([[`${rule}.pay`], reason]);
-      expect(result.cases.find(({ id }) => id === `${rule}.pay`)?.finding?.faults).toContain(faults[0]);
-    },
-  );
+  it.each(MUTANTS)('with %s is caught by %s', async (MUTANT, faults, rule, reason) => {
+    const depth = faults[0] === 'refund-fails' ? 2 : 1;
+    const { result } = await tested(
+      { ...till, env: { MUTANT }, ...only(...faults) },
+      { depth, failFast: true, jobs: 1 },
+    );
+    expect([failedIn(result), reasonIn(result, `${rule}.pay`)]).toEqual([[`${rule}.pay`], reason]);
+    expect(result.cases.find(({ id }) => id === `${rule}.pay`)?.finding?.faults).toContain(faults[0]);
+  });
 
   it('holds when it is right', async () => {
-    const faults = byLevel<FaultName[]>({
-      run: ['pending', 'pending-fails'],
-      full: MUTANTS.flatMap(([, each]) => each),
-    });
-    const { exitCode, text } = await tested({ ...till, ...only(...faults) }, { depth: byLevel({ run: 1, full: 2 }) });
+    const faults = MUTANTS.flatMap(([, each]) => each);
+    const { exitCode, text } = await tested(
+      { ...till, ...only(...faults) },
+      { depth: sizeOf({ sample: 1, whole: 2 }) },
+    );
+    expect(exitCode, text).toBe(0);
+  });
+
+  it('holds when it is right, and a refund fails after a refusal', async () => {
+    const { exitCode, text } = await tested({ ...till, ...only('refund-fails', 'refused') }, { depth: 2 });
     expect(exitCode, text).toBe(0);
   });
 });
@@ -142,27 +144,26 @@ describe('before a sandbox', () => {
   });
 });
 
-if (IS_FULL)
-  it.each([
-    ['readsAfresh', ['SAGA-DOUBLE.payback']],
-    ['right', []],
-  ])('a second click on a form that refunds a part: %s', async (MUTANT, fails) => {
-    const { result, exitCode } = await tested({
-      ...HEAD,
-      cwd: PROGRAMS,
-      serve: { run: 'node refunds.mjs', port: 'env:PORT', env: { MUTANT } },
-      services: { bank: { env: 'BANK_URL', routes: { 'GET /charges/:id': { available: '{payback.balance}' } } } },
-      effects: {
-        refund: { do: { call: 'POST /refund', body: { charge: '{order}', amount: 200, available: 900 } } },
-        payback: {
-          at: 'bank',
-          same: 'charge',
-          do: 'POST /refunds',
-          amount: 'amount',
-          balance: { start: 900, expected: 'available' },
-        },
+it.each([
+  ['readsAfresh', ['SAGA-DOUBLE.payback']],
+  ['right', []],
+])('a second click on a form that refunds a part: %s', async (MUTANT, fails) => {
+  const { result, exitCode } = await tested({
+    ...HEAD,
+    cwd: PROGRAMS,
+    serve: { run: 'node refunds.mjs', port: 'env:PORT', env: { MUTANT } },
+    services: { bank: { env: 'BANK_URL', routes: { 'GET /charges/:id': { available: '{payback.balance}' } } } },
+    effects: {
+      refund: { do: { call: 'POST /refund', body: { charge: '{order}', amount: 200, available: 900 } } },
+      payback: {
+        at: 'bank',
+        same: 'charge',
+        do: 'POST /refunds',
+        amount: 'amount',
+        balance: { start: 900, expected: 'available' },
       },
-      ...only('repeat', 'overlap', 'reply-lost', 'refused'),
-    });
-    expect([failedIn(result), exitCode]).toEqual([fails, fails.length]);
+    },
+    ...only('repeat', 'overlap', 'reply-lost', 'refused'),
   });
+  expect([failedIn(result), exitCode]).toEqual([fails, fails.length]);
+});

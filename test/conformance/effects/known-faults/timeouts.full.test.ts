@@ -1,0 +1,23 @@
+/** The programs of test/corpus/effects/timeouts/, each under the one schedule that catches it. */
+import { expect, test } from 'vitest';
+import { flat, tester } from '../tested.ts';
+import { TIMEOUTS, type Twin } from './batches.ts';
+import { caughtBy, savedFailureOf } from './caught-by.ts';
+import { replayerOf } from './replay.ts';
+
+const { run, replay, expectCaught } = replayerOf(TIMEOUTS);
+const { written } = tester();
+
+for (const fault of TIMEOUTS.faults)
+  test(`${fault.name} breaks ${fault.rules}, and its twin does not`, async () => {
+    await expectCaught(fault);
+    const repaired = await replay(fault.name, 'repaired');
+    expect(repaired.exitCode, repaired.text).toBe(0);
+  });
+
+test('a request that stays pending after a pause gets a warning, unless its effect follows', async () => {
+  const schedule = written(savedFailureOf('07/first', caughtBy(TIMEOUTS.folder, '07/second')));
+  const textOf = async (twin: Twin) => flat((await run('07/first', twin, { schedule })).text);
+  expect(await textOf('faulty')).toContain('deposit stayed pending, and no call for return came');
+  expect(await textOf('repaired')).not.toContain('stayed pending');
+});
