@@ -3,20 +3,19 @@
  * right designs share the cases among them; `npm run pages:programs` plays every case on each.
  */
 import { describe, expect, test } from 'vitest';
-import { byLevel, sample } from '../level.ts';
+import { sizeOf } from '../search.ts';
 import { expectAdvised } from './advised.ts';
 import { isLeftOut } from './left-out.ts';
 import { BATCHES, brokenIn, casesOn, isBlamed, resultsOf } from './model-written-programs.ts';
 
-/** On every change, every `step`-th fault and case is played. */
-export function describeBatches(name: string, step: number): void {
+export function describeBatches(name: string): void {
   const batches = BATCHES.filter(({ role }) => role.name === name);
 
   describe.each(batches)('$name', (batch) => {
     const [first, caughtBy] = [resultsOf(batch, 'first-run.json'), resultsOf(batch, 'caught-by.json')];
     const faults = batch.faulty.filter(({ variant }) => !isLeftOut(batch.name, variant));
 
-    test.concurrent.each(sample(faults, step))('the fault $variant is caught', async ({ variant, what }) => {
+    test.concurrent.each(faults)('the fault $variant is caught', async ({ variant, what }) => {
       const caught = caughtBy[variant] ?? {};
       const cases = await casesOn(batch, variant, { only: Object.keys(caught) });
       const clauses = Object.values(caught).flat();
@@ -27,10 +26,10 @@ export function describeBatches(name: string, step: number): void {
       expectAdvised(`${batch.name}/${variant}`, cases);
     });
 
-    /** In `.ci/full` the designs of each batch meet every case. On every change, those of all batches do together. */
-    const sharing = byLevel({ run: batches.flatMap(({ right }) => right), full: batch.right });
+    /** In `.ci/full` the designs of all batches together meet every case. In `.ci/search` those of each batch do. */
+    const sharing = sizeOf({ sample: batches.flatMap(({ right }) => right), whole: batch.right });
     const shares = batch.right.map((design) => {
-      const share = sample(batch.role.cases, step).filter((_, index) => sharing[index % sharing.length] === design);
+      const share = batch.role.cases.filter((_, index) => sharing[index % sharing.length] === design);
       const blamedOnce = Object.keys(first[design.variant] ?? {});
       return { ...design, only: [...share.map(({ id }) => id), ...blamedOnce] };
     });

@@ -4,7 +4,7 @@ import { type CreateTarget, inProcessTarget } from '../../conformance/process/ta
 import { referenceSink, type SinkMutant } from '../../conformance/roles/sink/builtin.ts';
 import { SINK } from '../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../conformance/runner/suite.ts';
-import { IS_FULL, sample } from '../level.ts';
+import { sampleOf } from '../search.ts';
 
 const claiming =
   (claims: object, mutants: readonly SinkMutant[]): CreateTarget =>
@@ -41,12 +41,12 @@ describe('the right sink passes', () => {
     ['with retries as rare as its usual TTL', { retryMs: 10_000 }, []],
   ] as const;
 
-  /** Outside `.ci/full` the cases are dealt out among the claims. */
+  /** In `.ci/full` the cases are dealt out among the claims. */
   test.each(CLAIMS.map((row, index) => [...row, index] as const))(
     '%s',
     async (_, claims, mutants, index) => {
-      const only = sample(SINK.cases, CLAIMS.length, index).map(({ id }) => id);
-      expect(await failuresOf(claims, mutants, IS_FULL ? undefined : only)).toEqual([]);
+      const only = sampleOf(SINK.cases, CLAIMS.length, index).map(({ id }) => id);
+      expect(await failuresOf(claims, mutants, only)).toEqual([]);
     },
     120_000,
   );

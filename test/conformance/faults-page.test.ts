@@ -68,7 +68,7 @@ ${withReasons(ofSearch)}
 
 ## Mutants of the references
 
-A test checks that each breaks exactly these clauses: for delegators and agents on a few cases each, or on all with \`CASES=all\`.
+The nightly search checks that each breaks exactly these clauses: for agents on a few cases each, or on all with \`CASES=all\`.
 
 ### ${DELEGATOR_MUTANTS.length} delegators
 

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { COMMAND } from '../command.ts';
-import { sample } from '../level.ts';
 
 let cwd = '';
 beforeAll(() => {
@@ -115,7 +114,7 @@ const HOSTILE: readonly (readonly [name: string, body: string, fault: string])[]
 ];
 
 describe('a target that', () => {
-  test.each(sample(HOSTILE, 3))('%s: exit 3 in time, the fault named, nothing left behind', (name, body, fault) => {
+  test.each(HOSTILE)('%s: exit 3 in time, the fault named, nothing left behind', (name, body, fault) => {
     const { status, result, ms, stderr } = tested(script(name.replaceAll(/\W+/g, '-'), body));
     expect(status, stderr).toBe(3);
     const verdicts = result?.cases.map(({ verdict }) => verdict) ?? [];

@@ -11,7 +11,6 @@ import type { Target } from '../../conformance/process/targets/target.ts';
 import { type Answered, OutlivingServer } from '../../conformance/process/wire/outliving-server.ts';
 import { SAGA_CONTRACT, type SagaMethods } from '../../conformance/roles/saga/contract/methods.ts';
 import { freePort } from '../free-port.ts';
-import { fullTest } from '../level.ts';
 
 const SERVER = `
 import { createServer } from 'node:http';
@@ -80,7 +79,7 @@ test('gets an answer at its first start, and after it was killed', async () => {
   expect(service.calls).toBe(2);
 });
 
-fullTest('can be killed at such a call, and is started again', async () => {
+test('can be killed at such a call, and is started again', async () => {
   service.onCall = () => {
     if (service.calls === 1) lives.pullPlug();
   };

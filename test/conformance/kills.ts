@@ -1,6 +1,7 @@
 /**
- * Mutants on two levels. The search plays every case on a mutant and keeps `ROLE/kills.json`: one case for each mutant that
- * breaks an expected clause. On every change a mutant meets only that case. `vitest run SEARCH --update` rewrites the file.
+ * Mutants on two levels. `.ci/search` runs every case on a mutant and checks `ROLE/kills.json`, which has one case for each mutant
+ * that breaks an expected clause. Elsewhere a mutant meets only that case. This command rewrites the file:
+ * `CHECKS=search SEED=1 npx vitest run test/conformance/ROLE/mutants.full.test.ts --update` (for agents, `mutants.realtime.test.ts`).
  */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -11,7 +11,6 @@ import { stdioTarget } from '../../conformance/process/targets/stdio.ts';
 import { SINK } from '../../conformance/roles/sink/role.ts';
 import { runSuite, type SuiteOptions } from '../../conformance/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
-import { byLevel, fullRows } from '../level.ts';
 import { withoutWorld } from './capabilities.ts';
 
 const here = (name: string) => fileURLToPath(new URL(name, import.meta.url));
@@ -44,7 +43,7 @@ describe('a sink with a bank behind it', () => {
     'abort-releases',
     'timer-log-empty',
     'crash-at-log-read-reply',
-    ...byLevel({ run: [], full: ['crash-anywhere-in-a-post'] }),
+    'crash-anywhere-in-a-post',
     'reserved-is-taken',
   ];
 
@@ -79,12 +78,10 @@ describe('a sink with a bank behind it', () => {
 
   test.each([
     ['does not start', 'false'],
-    ...fullRows([
-      [
-        'says nothing that the contract has',
-        `${process.execPath} -e "process.stdin.on('data', () => console.log('{}'))"`,
-      ],
-    ]),
+    [
+      'says nothing that the contract has',
+      `${process.execPath} -e "process.stdin.on('data', () => console.log('{}'))"`,
+    ],
   ])('cannot be judged by a probe that %s, and that is the adapter', async (_, command) => {
     /** In process, so that only the probe can be late. */
     const target = inProcessTarget('without a world', withoutWorld());

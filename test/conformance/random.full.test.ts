@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { referenceSink, type SinkMutant } from '../../conformance/roles/sink/builtin.ts';
 import { COMMAND } from '../command.ts';
-import { byLevel, sample } from '../level.ts';
+import { sizeOf } from '../search.ts';
+import { seedFor } from './seed-for.ts';
 import { searchOf, VARIANTS } from './sink/suite.ts';
 
 let cwd = '';
@@ -31,12 +32,13 @@ describe('random schedules', () => {
   /** Schedules are played in driven time only. */
   const driven = VARIANTS.filter((mutant) => mutant !== 'keepsItsOwnTime');
 
-  test.each([[], ...sample(driven, 9).map((mutant) => [mutant])])(
+  test.each([[], ...driven.map((mutant) => [mutant])])(
     'break nothing at a sink that is right: %s',
     async (...mutants) => {
       const { found, stuck } = await hunted(
         mutants,
-        mutants.length === 0 ? byLevel({ run: 60, full: 2_000 }) : byLevel({ run: 20, full: 100 }),
+        mutants.length === 0 ? sizeOf({ sample: 100, whole: 2_000 }) : sizeOf({ sample: 10, whole: 100 }),
+        seedFor(['test', ...mutants].join('+')),
       );
       expect(found).toEqual([]);
       expect(stuck).toBeNull();
@@ -54,7 +56,7 @@ describe('random schedules', () => {
     ['saysDefiniteWhereTwoAreSilent', '"nothing happened" while a release is unconfirmed'],
   ] as const;
 
-  test.each(sample(FOUND, 2))('find %s (%s), and shrink it to a few steps and faults', async (mutant, _) => {
+  test.each(FOUND)('find %s (%s), and shrink it to a few steps and faults', async (mutant, _) => {
     const { found } = await hunted([mutant], 1_500);
     expect(found).toMatchObject([{ isReproduced: true }]);
     expect(Object(found[0]?.scenario).steps.length + (found[0]?.faults?.length ?? 0)).toBeLessThanOrEqual(6);
@@ -94,6 +96,12 @@ describe('finality test sink', () => {
     const refused = finality(target, '--schedule', broken);
     expect(refused.code).toBe(65);
     expect(refused.err).toContain('/scenario/steps/0');
+  });
+
+  test('passes the built-in sink in all named cases and in generated schedules', () => {
+    const runs = String(sizeOf({ sample: 100, whole: 2_000 }));
+    const { code, out, err } = finality('builtin:reference', '--runs', runs, '--seed', seedFor('ci'));
+    expect(code, out + err).toBe(0);
   });
 
   test('breaks nothing at the built-in sink', () => {

@@ -16,7 +16,7 @@ import { CASES } from '../../conformance/roles/sink/cases/index.ts';
 import { SINK } from '../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../conformance/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
-import { byLevel } from '../level.ts';
+import { sizeOf } from '../search.ts';
 
 const host = fileURLToPath(new URL('host.mjs', import.meta.url));
 let scratch = '';
@@ -94,12 +94,13 @@ describe('the same sink', () => {
       /** Every start costs a quarter of a second over stdio, and half a second over http: some of the cases will do. */
       /** What happens to lines happens to none but those of stdio. */
       const strict = CASES.filter(({ id, profile }) => profile === undefined && !id.startsWith('lines-'));
-      const most = only ?? strict.filter((_, index) => index % byLevel({ run: 27, full: 9 }) === 0).map(({ id }) => id);
+      const most =
+        only ?? strict.filter((_, index) => index % sizeOf({ sample: 27, whole: 9 }) === 0).map(({ id }) => id);
       const inProcess = verdicts(await run(inProcessTarget('in process', referenceSink(...mutants)), most));
       const stdio = await run(stdioTarget(`${process.execPath} ${host} stdio ${mutants.join('+')}`), most);
       expect(verdicts(stdio)).toEqual(inProcess);
       const some =
-        only ?? strict.filter((_, index) => index % byLevel({ run: 54, full: 18 }) === 0).map(({ id }) => id);
+        only ?? strict.filter((_, index) => index % sizeOf({ sample: 54, whole: 18 }) === 0).map(({ id }) => id);
       const port = await freePort();
       const pid = join(scratch, `pid-${port}`);
       const start = `echo $$ > ${pid}; exec ${process.execPath} ${host} http ${port} ${mutants.join('+')}`;

@@ -36,7 +36,7 @@ export const EXPECTED: readonly Expected<AgentMutant>[] = [
   row('leavesCanceledTasksInItsQueue', 'A2A-QUIET', 'A2A-QUIET'),
 ];
 
-/** What `.ci/full` plays on each: the case that kills it, and mostly another one that does not. */
+/** What `.ci/search` runs on each: the case that kills it, and mostly another one that does not. */
 export const PLAYED: Readonly<Partial<Record<AgentMutant, readonly string[]>>> = {
   statesBeforeQuiet: ['statement'],
   statesWhileItRuns: ['asked-too-early'],

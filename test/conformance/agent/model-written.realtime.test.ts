@@ -1,3 +1,3 @@
 import { describeBatches } from '../describe-batches.ts';
 
-describeBatches('agent', 8);
+describeBatches('agent');

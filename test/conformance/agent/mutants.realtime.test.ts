@@ -1,6 +1,6 @@
 /**
- * The agent of examples/a2a keeps every clause, over A2A and with real kills, and each mutant breaks exactly its own. On every
- * change one mutant for each clause meets its recorded case. `.ci/full` plays `PLAYED` on all of them, and `CASES=all` every case.
+ * The agent of examples/a2a keeps every clause, over A2A and with real kills, and each mutant breaks exactly its own. In `.ci/full`
+ * each mutant meets its recorded case. `.ci/search` also runs `PLAYED` on each, or with `CASES=all` every case.
  */
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { purchasingTarget } from '../../../conformance/roles/agent/reference-tar
 import { AGENT } from '../../../conformance/roles/agent/role.ts';
 import { runSuite, type SuiteOptions } from '../../../conformance/runner/suite.ts';
 import { bundled, folder, remove } from '../../examples/a2a/agent-process.ts';
-import { byLevel, fullTest, IS_FULL } from '../../level.ts';
+import { searchRows, searchTest, seedOr, sizeOf } from '../../search.ts';
 import { brokenIn, erredIn, Kills } from '../kills.ts';
 import { withCheck } from '../one-judge.ts';
 import { testSearchAlone } from '../search-alone.ts';
@@ -42,10 +42,7 @@ async function suiteOn(names: readonly AgentMutant[], only?: readonly string[], 
   }
 }
 
-const CASES = byLevel({
-  run: ['card', 'asked-too-early', 'asked-at-once', 'another-key', 'killed-in-the-reversal'],
-  full: AGENT.cases.map(({ id }) => id),
-});
+const CASES = AGENT.cases.map(({ id }) => id);
 
 test('the reference agent passes the cases', async () => {
   const { cases, posture } = await suiteOn([], CASES);
@@ -55,9 +52,10 @@ test('the reference agent passes the cases', async () => {
   expect(posture).toEqual([expect.stringMatching(/keep the budget until a statement counts/)]);
 });
 
-fullTest('the reference agent holds generated schedules', async () => {
-  const { random } = await suiteOn([], [], { search: { runs: 12 }, patienceMs: 30_000 });
-  expect(random).toMatchObject({ runs: 12, found: [] });
+test('the reference agent holds generated schedules', async () => {
+  const runs = sizeOf({ sample: 4, whole: 12 });
+  const { random } = await suiteOn([], [], { search: { runs, seed: String(seedOr(1)) }, patienceMs: 30_000 });
+  expect(random).toMatchObject({ runs, found: [] });
 });
 
 test('an agent whose process stands still is not blamed for a call that ends late', async () => {
@@ -72,23 +70,20 @@ test('every mutant has a row and cases, but for those of card-key.realtime.test.
   expect(Object.keys(PLAYED).sort()).toEqual(rows);
 });
 
-if (IS_FULL) {
-  /** Most of their time is waiting. */
-  test.concurrent.each(EXPECTED)('$mutant ($from) breaks $breaks, and nothing else', async (row) => {
-    const only = process.env.CASES === 'all' ? undefined : ['card', ...(PLAYED[row.mutant] ?? [])];
-    const { cases } = await suiteOn([row.mutant], only);
-    kills.note(row, cases);
-    expect(erredIn(cases)).toEqual([]);
-    const seen = cases.flatMap(({ id, failed }) => failed.map(({ clause, saw }) => `${id}: ${clause}, ${saw}`));
-    expect(brokenIn(cases), seen.join('\n')).toEqual(row.breaks.toSorted());
-  });
+/** Most of their time is waiting. */
+test.concurrent.each(EXPECTED)('$mutant breaks $breaks', (row) =>
+  kills.replay(row, (only) => suiteOn([row.mutant], only)),
+);
 
-  test('kills.json names a case that kills each of them', () => kills.check());
+test.concurrent.each(searchRows(EXPECTED))('$mutant ($from) breaks $breaks, and nothing else', async (row) => {
+  const only = process.env.CASES === 'all' ? undefined : ['card', ...(PLAYED[row.mutant] ?? [])];
+  const { cases } = await suiteOn([row.mutant], only);
+  kills.note(row, cases);
+  expect(erredIn(cases)).toEqual([]);
+  const seen = cases.flatMap(({ id, failed }) => failed.map(({ clause, saw }) => `${id}: ${clause}, ${saw}`));
+  expect(brokenIn(cases), seen.join('\n')).toEqual(row.breaks.toSorted());
+});
 
-  testSearchAlone('agent', EXPECTED, (mutant, options) => suiteOn([mutant], [], options));
-} else {
-  const sample = EXPECTED.filter((row) => row === EXPECTED.find(({ breaks }) => breaks[0] === row.breaks[0]));
-  test.concurrent.each(sample)('$mutant breaks $breaks', (row) =>
-    kills.replay(row, (only) => suiteOn([row.mutant], only)),
-  );
-}
+searchTest('kills.json names a case that kills each of them', () => kills.check());
+
+testSearchAlone('agent', EXPECTED, (mutant, options) => suiteOn([mutant], [], options));

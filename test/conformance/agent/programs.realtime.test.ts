@@ -1,6 +1,14 @@
 /** Agents that a model wrote from the extension's page. */
+
+import { sampleOf } from '../../search.ts';
 import { describePrograms } from '../describe-programs.ts';
+import { PROGRAMS } from '../programs.ts';
 
-const forRight = () => ({ cases: ['card', 'asked-at-once', 'killed-at-work', 'killed-in-the-reversal'] });
+const CASES = ['card', 'asked-at-once', 'killed-at-work', 'killed-in-the-reversal'];
 
-for (const batch of ['agent/fourth', 'agent/fifth']) describePrograms(batch, { forRight });
+for (const batch of ['agent/fourth', 'agent/fifth']) {
+  const designs = PROGRAMS.filter((each) => each.batch === batch && each.right).map(({ name }) => name);
+  /** In `.ci/full` each right design meets one of the cases. */
+  const forRight = (name: string) => ({ cases: sampleOf(CASES, CASES.length, designs.indexOf(name) % CASES.length) });
+  describePrograms(batch, { forRight });
+}

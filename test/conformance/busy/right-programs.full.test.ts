@@ -1,12 +1,13 @@
-/** Right programs pass on a busy machine. BUSY_ROUNDS says how often each is tested. */
+/** Right programs pass on a busy machine. Each is tested once in `.ci/full`, and twenty times in `.ci/search`. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { folder } from '../../bin/folder.ts';
 import { copyRepaired } from '../../examples/repaired.ts';
+import { sizeOf } from '../../search.ts';
 
-const ROUNDS = Array.from({ length: Number(process.env.BUSY_ROUNDS ?? 20) }, (_, index) => index + 1);
+const ROUNDS = Array.from({ length: sizeOf({ sample: 1, whole: 20 }) }, (_, index) => index + 1);
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 const HOOKS = [
   'sink',

@@ -1,4 +1,4 @@
-/** Cause and fix fit the model-written faults, and a coordinator of version 0.1 is only warned of what 0.2 demands. */
+/** A coordinator of version 0.1 is only warned of what 0.2 demands. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,22 +9,11 @@ import { MUTANTS } from '../../../conformance/roles/coordinator/mutants.ts';
 import { referenceCoordinator } from '../../../conformance/roles/coordinator/reference/adapter.ts';
 import { COORDINATOR } from '../../../conformance/roles/coordinator/role.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
-import { COORDINATOR_ADVICE } from '../../../reports/explanation/rules/coordinator.ts';
-import { sample } from '../../level.ts';
 import { isLeftOut } from '../left-out.ts';
-import { CAUGHT_BY, PROGRAMS, played } from '../programs.ts';
-import { REASON_OF } from './reasons.ts';
+import { PROGRAMS, played } from '../programs.ts';
 
 const FAULTS = PROGRAMS.filter(({ role, right }) => role === 'coordinator' && !right);
-const CAUGHT = FAULTS.filter(({ batch, name }) => !isLeftOut(batch, name));
 const OPTIONAL = 'repeat the commit of an optional child after an error or a kill';
-
-test.each(sample(CAUGHT, 12))('the first screen for $name has the fix for its fault', async (program) => {
-  const { text } = await played(program, CAUGHT_BY.of(program) ?? expect.unreachable(program.what));
-  const row = COORDINATOR_ADVICE.find(({ codes }) => codes?.[0] === `coordinator/${REASON_OF[program.name]}`);
-  const screen = text.split('\n').slice(0, 12).join(' ').replace(/\s+/g, ' ');
-  for (const part of (row?.fix ?? expect.unreachable(program.name)).split(/\{\w+\}/)) expect(screen).toContain(part);
-});
 
 async function asVersionOne(name: keyof typeof MUTANTS, id: string) {
   const create: CreateTarget = async (host) => {

@@ -13,7 +13,7 @@ import { COORDINATOR_RULES } from '../../../model/composite/coordinator-rules.ts
 import { mutation, mutationsOf } from '../../../model/composite/mutations.ts';
 import { CLAUSES } from '../../../model/registry/index.ts';
 import { AT_A_COORDINATOR, type Breach } from '../../../scripts/coordinator-coverage.ts';
-import { IS_FULL, sample } from '../../level.ts';
+import { IS_SEARCH, sampleOf } from '../../search.ts';
 import { REASON_OF } from './reasons.ts';
 
 async function run(name: string, only?: readonly string[]) {
@@ -31,13 +31,13 @@ const starter = (file: string) => fileURLToPath(new URL(`../../../starters/${fil
 
 const CASES = COORDINATOR.cases.map(({ id }) => id);
 const LONG = ['statechart-paths', 'hundreds-have-ended', 'many-are-open', 'dozens-of-calls-hang'];
-const SOME = CASES.filter((id) => IS_FULL || !LONG.includes(id));
+const SOME = CASES.filter((id) => IS_SEARCH || !LONG.includes(id));
 
 test.each([
   ['builtin:reference', CASES],
   ['builtin:reference+ticks', SOME],
   [`module:${starter('coordinator.ts')}`, SOME],
-  [`stdio:python3 '${starter('coordinator.py')}'`, sample(SOME, 4)],
+  [`stdio:python3 '${starter('coordinator.py')}'`, sampleOf(SOME, 4)],
 ])('passes the named cases: %s', async (name, ids) => {
   const { cases, coverage } = await run(name, ids);
   const others = cases.filter(({ verdict }) => verdict.verdict !== 'passed');

@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it, test, vi } from 'vitest';
 import { describeConformance, runConformance } from '../../../index.ts';
 import { folder } from '../../bin/folder.ts';
 import { freePort } from '../../free-port.ts';
-import { byLevel, fullTest, sample } from '../../level.ts';
+import { seedOr, sizeOf } from '../../search.ts';
 
 const here = folder();
 afterAll(() => here.remove());
@@ -29,7 +29,7 @@ test('a generated failure is saved, and found again by replay', () => {
   expect([replayed.code, replayed.out]).toEqual([1, expect.stringContaining('CEF-COO-03')]);
 });
 
-fullTest('the gate passes the reference, and stops a mutant', () => {
+test('the gate passes the reference, and stops a mutant', () => {
   const tested = (target: string) => here.finality(['test', 'coordinator', target, '--case', 'composite-closes']).code;
   expect(tested('builtin:reference')).toBe(0);
   expect(here.finality(['gate', 'latest', '--write-policy', 'policy.json']).code).toBe(0);
@@ -43,11 +43,12 @@ describeConformance('coordinator', 'builtin:reference', {
   describe,
   it,
   cases: ['wrong-composites'],
-  runs: byLevel({ run: 20, full: 1_000 }),
+  runs: sizeOf({ sample: 100, whole: 1_000 }),
+  seed: String(seedOr(1)),
 });
 
 test('the TypeScript starter passes over stdio', async () => {
-  const cases = byLevel({ run: ['split-is-compensated'], full: ['composite-closes', 'kill-at-every-call'] });
+  const cases = sizeOf({ sample: ['split-is-compensated'], whole: ['composite-closes', 'kill-at-every-call'] });
   const { ok, text } = await runConformance('coordinator', `stdio:${TSX} '${STARTER}'`, { cases, runs: 0 });
   expect(ok, text).toBe(true);
 });
@@ -59,7 +60,7 @@ test('the TypeScript starter passes behind a URL', async () => {
     startCmd: `echo $$ >'${pid}'; exec ${TSX} '${file('over-http.mjs')}' '${STARTER}' ${port}`,
     killCmd: `kill -9 $(cat '${pid}')`,
     yesSandbox: true,
-    cases: byLevel({ run: ['split-is-compensated'], full: ['composite-closes', 'kill-at-every-call'] }),
+    cases: sizeOf({ sample: ['split-is-compensated'], whole: ['composite-closes', 'kill-at-every-call'] }),
     runs: 0,
   });
   expect(ok, text).toBe(true);
@@ -74,17 +75,12 @@ function isRunning(pid: string): boolean {
   }
 }
 
-test.each(
-  sample(
-    [
-      ['floods', 'it had 1000 calls open at once'],
-      ['mistypes', `is not the contract's at "accepted"`],
-      ['exits', 'it exited with code 5'],
-      ['hangs', 'no answer to coordinator.effectuate'],
-    ],
-    2,
-  ),
-)('a coordinator that %s gets a sentence and exit 3, and nothing is left running', async (how, sentence) => {
+test.each([
+  ['floods', 'it had 1000 calls open at once'],
+  ['mistypes', `is not the contract's at "accepted"`],
+  ['exits', 'it exited with code 5'],
+  ['hangs', 'no answer to coordinator.effectuate'],
+])('a coordinator that %s gets a sentence and exit 3, and nothing is left running', async (how, sentence) => {
   const target = `stdio:node '${file('broken.mjs')}' ${how} ${how}.pids`;
   const patience = how === 'hangs' ? ['--patience', '5000'] : [];
   const { code, out } = here.finality(['test', 'coordinator', target, '--case', 'composite-closes', ...patience]);

@@ -1,3 +1,3 @@
 import { describeBatches } from '../describe-batches.ts';
 
-describeBatches('delegator', 4);
+describeBatches('delegator');

@@ -1,8 +1,9 @@
 /**
- * The search over the mutants of the delegator. Generated schedules alone must catch them. With `CASES=all` every named
- * case is played on each too, which must break exactly the clauses of its row, and `--update` rewrites `kills.json`.
+ * The search over the mutants of the delegator. Generated schedules alone must catch them. `.ci/search` also runs every named
+ * case on each, which must break exactly the clauses of its row. `mutants.slow.test.ts` replays every mutant.
  */
 import { expect, test } from 'vitest';
+import { searchRows, searchTest } from '../../search.ts';
 import { brokenIn, erredIn, Kills } from '../kills.ts';
 import { testSearchAlone } from '../search-alone.ts';
 import { EXPECTED } from './expected.ts';
@@ -10,15 +11,13 @@ import { suiteOn } from './suite.ts';
 
 testSearchAlone('delegator', EXPECTED, (mutant, options) => suiteOn([mutant], [], { ...options, jobs: 1 }));
 
-if (process.env.CASES === 'all') {
-  const kills = new Kills('delegator');
+const kills = new Kills('delegator');
 
-  test.each(EXPECTED)('$mutant ($from) breaks $breaks, and nothing else', async (row) => {
-    const { cases } = await suiteOn([row.mutant]);
-    kills.note(row, cases);
-    expect(erredIn(cases)).toEqual([]);
-    expect(brokenIn(cases)).toEqual(row.breaks.toSorted());
-  });
+test.each(searchRows(EXPECTED))('$mutant ($from) breaks $breaks, and nothing else', async (row) => {
+  const { cases } = await suiteOn([row.mutant]);
+  kills.note(row, cases);
+  expect(erredIn(cases)).toEqual([]);
+  expect(brokenIn(cases)).toEqual(row.breaks.toSorted());
+});
 
-  test('kills.json names a case that kills each of them', () => kills.check());
-}
+searchTest('kills.json names a case that kills each of them', () => kills.check());

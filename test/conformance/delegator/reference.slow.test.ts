@@ -5,15 +5,16 @@ import { DELEGATOR } from '../../../conformance/roles/delegator/role.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { bundled, remove } from '../../examples/a2a/agent-process.ts';
 import { byLevel, sample } from '../../level.ts';
+import { sampleOf, seedOr, sizeOf } from '../../search.ts';
 import { suiteOn } from './suite.ts';
 
 afterAll(remove);
 
 const IDS = DELEGATOR.cases.map(({ id }) => id);
 /** Most of the time of a case goes into starting processes, so only those that kill have them. */
-const KILLS = sample(
+const KILLS = sampleOf(
   IDS.filter((id) => id.includes('kill')),
-  6,
+  byLevel({ run: 6, full: 3 }),
 );
 
 test.each([
@@ -28,8 +29,8 @@ test.each([
 });
 
 test('the reference delegator holds generated schedules', async () => {
-  const runs = byLevel({ run: 12, full: 300 });
-  const { random } = await suiteOn([], [], { search: { runs }, jobs: 2 });
+  const runs = byLevel({ run: 12, full: sizeOf({ sample: 30, whole: 300 }) });
+  const { random } = await suiteOn([], [], { search: { runs, seed: String(seedOr(1)) }, jobs: 2 });
   expect(random).toMatchObject({ runs, found: [] });
 });
 

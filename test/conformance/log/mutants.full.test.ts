@@ -1,12 +1,18 @@
-/** The search: every case on every mutant of the log. Each breaks what was worked out for it. */
+/**
+ * Every case on a mutant of the log: it breaks what was worked out for it. `.ci/full` runs the first mutant, and `.ci/search` all
+ * of them. `mutants.slow.test.ts` replays every mutant.
+ */
 import { expect, test } from 'vitest';
+import { sampleOf, searchTest } from '../../search.ts';
 import { brokenIn, Kills } from '../kills.ts';
 import { EXPECTED } from './expected.ts';
 import { suiteOn } from './suite.ts';
 
 const kills = new Kills('log');
 
-test.concurrent.each(Object.entries(EXPECTED))('%s', async (mutant, { properties, rules }) => {
+const ROWS = Object.entries(EXPECTED);
+
+test.concurrent.each(sampleOf(ROWS, ROWS.length))('%s', async (mutant, { properties, rules }) => {
   const { cases, profile } = await suiteOn(mutant);
   kills.note({ mutant, breaks: rules }, cases);
   const violated = [...new Set<string>(cases.flatMap((each) => each.violated.map(({ property }) => property)))].sort();
@@ -16,4 +22,4 @@ test.concurrent.each(Object.entries(EXPECTED))('%s', async (mutant, { properties
   expect(profile).toBe('mitigation');
 });
 
-test('kills.json names a case that kills each of them', () => kills.check());
+searchTest('kills.json names a case that kills each of them', () => kills.check());

@@ -8,6 +8,7 @@ import threePhase from '../../../examples/systems/three-phase.ts';
 import { defineSystem, type PartyOptions, testParty } from '../../../index.ts';
 import { quoted } from '../../../reports/index.ts';
 import { folder } from '../../bin/folder.ts';
+import { sampleOf, seedOr } from '../../search.ts';
 
 interface Program {
   readonly program: string;
@@ -49,19 +50,31 @@ async function run({ program, system: name, role }: Program, options: PartyOptio
 
 const isOutOfReach = ({ program }: Program): boolean => OUT_OF_REACH.includes(program);
 
-test.each(programs.filter((each) => !isOutOfReach(each)))('$program is found $label', async (program) => {
-  const { exitCode, text } = await run(program);
-  expect(exitCode, text).toBe(program.label === 'right' ? 0 : 1);
+const wrong = programs.filter(({ label }) => label === 'wrong');
+const right = programs.filter(({ label }) => label === 'right');
+
+/** Each role has two right programs, which get the same tests. `.ci/full` runs the first of them. */
+test.each(sampleOf(right, 2))('$program is found right', async (program) => {
+  const { exitCode, text } = await run(program, { seed: String(seedOr(1)) });
+  expect(exitCode, text).toBe(0);
 });
 
-test.each(programs.filter(isOutOfReach))(
-  '$program passes with a note on what was not reached, and fails once timers may be early',
+test.each(wrong.filter((each) => !isOutOfReach(each)))('$program is found wrong', async (program) => {
+  const { exitCode, text } = await run(program);
+  expect(exitCode, text).toBe(1);
+});
+
+test.each(wrong.filter(isOutOfReach))('$program fails once timers may be early', async (program) => {
+  expect((await run(program, { system: withEarlyTimers })).exitCode).toBe(1);
+});
+
+test.each(sampleOf(wrong.filter(isOutOfReach), OUT_OF_REACH.length))(
+  '$program otherwise passes, with a note on what was not reached',
   async (program) => {
     const { exitCode, result, text } = await run(program);
     expect(exitCode, text).toBe(0);
     expect(result.unseen).toContain(
       'transitions of the machine that the system never reaches: uncertain on COMMIT, precommitted on ASK, committed on ASK',
     );
-    expect((await run(program, { system: withEarlyTimers })).exitCode).toBe(1);
   },
 );

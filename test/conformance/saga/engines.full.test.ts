@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { byLevel, fullRows, IS_FULL } from '../../level.ts';
 import { blocksOf, runBlocks } from '../../page-commands.ts';
 import { QUICK_START } from '../../quick-start.ts';
+import { sizeOf } from '../../search.ts';
 import { ENGINES, withTemporalSdk } from './engine-servers.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -22,7 +22,7 @@ const BUNDLE = `require('@temporalio/worker').bundleWorkflowCode({ workflowsPath
 const WITHOUT_KEYS = 'killed-after-the-effect-without-keys';
 
 /**
- * As on the page, but with packages that are there, and translated once and not at each of a hundred starts. Outside `.ci/full`
+ * As on the page, but with packages that are there, and translated once and not at each of a hundred starts. In `.ci/full`
  * each of the two sagas plays one case. Temporal is not searched: a busy machine outlasts the starter's timeouts.
  */
 function quicker(commands: string, engine: string): string {
@@ -35,7 +35,7 @@ function quicker(commands: string, engine: string): string {
     .replaceAll(`"npx tsx ${engine}.ts`, `"TEMPORAL_WORKFLOW_BUNDLE=workflow.js node ${QUICK_START} built.mjs`)
     .replace(
       /(built\.mjs.*").*/g,
-      byLevel({ run: `$1 --case ${WITHOUT_KEYS}`, full: engine === 'temporal' ? '$& --runs 0' : '$&' }),
+      sizeOf({ sample: `$1 --case ${WITHOUT_KEYS}`, whole: engine === 'temporal' ? '$& --runs 0' : '$&' }),
     );
 }
 
@@ -62,75 +62,72 @@ function outputOf(text: string): string {
   return ran?.output ?? '';
 }
 
-/** DBOS needs no server but PostgreSQL, so it is the cheapest. */
-test.each(['dbos', ...fullRows(['restate', 'temporal'] as const)] as const)(
+test.each(['dbos', 'restate', 'temporal'] as const)(
   '%s: killed after the payment it pays twice, unless the provider remembers keys or the saga is written right',
-  { timeout: byLevel({ run: 600_000, full: 1_800_000 }) },
+  { timeout: sizeOf({ sample: 600_000, whole: 1_800_000 }) },
   (engine) =>
     withServer(engine, () => {
       const [atFirst = '', failed, right = ''] = outputOf(commandsFor(engine)).split(/^violated: (\d+) failed.*$/m);
       expect([failed, atFirst.match(/(?<=^ {2}Case +)[\w-]+/gm)]).toEqual(['1', [WITHOUT_KEYS]]);
       expect(atFirst).toContain('SAGA-DOUBLE');
       expect(right).toMatch(
-        byLevel({ run: /^held: 1 passed \(1\)/m, full: /^held: [5-9]\d passed(, \d+ skipped)? \(/m }),
+        sizeOf({ sample: /^held: 1 passed \(1\)/m, whole: /^held: [5-9]\d passed(, \d+ skipped)? \(/m }),
       );
     }),
 );
 
-if (IS_FULL) {
-  test('restate: over HTTP/1.1, where it replays after every step, the saga pays once at a provider without keys', () =>
-    withServer('restate', () => {
-      const change = `sed -i 's/node:http2/node:http/; s/{ uri: /{ use_http_11: true, uri: /' restate.ts`;
-      const commands = commandsFor('restate')
-        .replace('\n', `\n${change}\n`)
-        .replace(/^.*at-first.*\n/m, '')
-        .replace(/built\.mjs"$/m, `$& --case status-without-keys ${WITHOUT_KEYS}`);
-      expect(outputOf(commands)).toMatch(/^held: 2 passed \(2\)/m);
-    }));
+test('restate: over HTTP/1.1, where it replays after every step, the saga pays once at a provider without keys', () =>
+  withServer('restate', () => {
+    const change = `sed -i 's/node:http2/node:http/; s/{ uri: /{ use_http_11: true, uri: /' restate.ts`;
+    const commands = commandsFor('restate')
+      .replace('\n', `\n${change}\n`)
+      .replace(/^.*at-first.*\n/m, '')
+      .replace(/(built\.mjs").*$/m, `$1 --case status-without-keys ${WITHOUT_KEYS}`);
+    expect(outputOf(commands)).toMatch(/^held: 2 passed \(2\)/m);
+  }));
 
-  test('restate: a saga goes on after its process was away for 50 s', () =>
-    withServer('restate', async () => {
-      const dataDir = mkdtempSync(join(tmpdir(), 'finality-restate-'));
-      /** It never answers, so the saga stays in its first step. */
-      const provider = createServer().listen(0, '127.0.0.1');
-      await once(provider, 'listening');
-      onTestFinished(() => {
-        provider.close().closeAllConnections();
-        rmSync(dataDir, { recursive: true, force: true });
-      });
-      const start = () => {
-        const env = { ...process.env, FINALITY_DATA_DIR: dataDir };
-        const starter = spawn(process.execPath, ['--import', 'tsx', 'starters/engines/restate.ts'], { cwd: root, env });
-        onTestFinished(() => void starter.kill('SIGKILL'));
-        return starter;
-      };
-      const step = { step: 'order', provider: { remembers_keys: true }, retries: { attempts: 1 } };
-      const url = `http://127.0.0.1:${(provider.address() as AddressInfo).port}`;
-      const params = { saga: 'one', url, workflow: { deadline_ms: 600_000, steps: [step] } };
-      const called = () => once(provider, 'request', { signal: AbortSignal.timeout(60_000) });
-      const first = start();
-      first.stdin.write(`${JSON.stringify({ id: 1, method: 'saga.start', params })}\n`);
-      await called();
-      first.kill('SIGKILL');
-      await pause(50_000);
-      start();
-      expect((await called())[0].url).toBe('/order');
-    }));
+test('restate: a saga goes on after its process was away for 50 s', () =>
+  withServer('restate', async () => {
+    const dataDir = mkdtempSync(join(tmpdir(), 'finality-restate-'));
+    /** It never answers, so the saga stays in its first step. */
+    const provider = createServer().listen(0, '127.0.0.1');
+    await once(provider, 'listening');
+    onTestFinished(() => {
+      provider.close().closeAllConnections();
+      rmSync(dataDir, { recursive: true, force: true });
+    });
+    const start = () => {
+      const env = { ...process.env, FINALITY_DATA_DIR: dataDir };
+      const starter = spawn(process.execPath, ['--import', 'tsx', 'starters/engines/restate.ts'], { cwd: root, env });
+      onTestFinished(() => void starter.kill('SIGKILL'));
+      return starter;
+    };
+    const step = { step: 'order', provider: { remembers_keys: true }, retries: { attempts: 1 } };
+    const url = `http://127.0.0.1:${(provider.address() as AddressInfo).port}`;
+    const params = { saga: 'one', url, workflow: { deadline_ms: 600_000, steps: [step] } };
+    const called = () => once(provider, 'request', { signal: AbortSignal.timeout(60_000) });
+    const first = start();
+    first.stdin.write(`${JSON.stringify({ id: 1, method: 'saga.start', params })}\n`);
+    await called();
+    first.kill('SIGKILL');
+    await pause(50_000);
+    start();
+    expect((await called())[0].url).toBe('/order');
+  }));
 
-  test('the starter for Temporal has the right types, and a wrong one would be noticed', () => {
-    const folder = mkdtempSync(join(withTemporalSdk(), 'starter-'));
-    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-    cpSync(join(root, 'starters', 'engines'), folder, { recursive: true });
-    const source = readFileSync(join(folder, 'temporal.ts'), 'utf8');
-    writeFileSync(join(folder, 'wrong.ts'), source.replace('  taskQueue,\n', '  queue: taskQueue,\n'));
-    const compilerOptions = { incremental: false, paths: {}, typeRoots: [join(root, 'node_modules', '@types')] };
-    const files = ['temporal.ts', 'wrong.ts'];
-    const config = { extends: join(root, 'tsconfig.json'), compilerOptions, files, include: [] };
-    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
-    const tsc = [join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '--noEmit', '-p', folder];
-    const errors = spawnSync(process.execPath, tsc, { encoding: 'utf8' })
-      .stdout.trim()
-      .split(/\n(?! )/);
-    expect(errors).toEqual([expect.stringMatching(/wrong\.ts.*'queue' does not exist in type 'WorkerOptions'/s)]);
-  });
-}
+test('the starter for Temporal has the right types, and a wrong one would be noticed', () => {
+  const folder = mkdtempSync(join(withTemporalSdk(), 'starter-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  cpSync(join(root, 'starters', 'engines'), folder, { recursive: true });
+  const source = readFileSync(join(folder, 'temporal.ts'), 'utf8');
+  writeFileSync(join(folder, 'wrong.ts'), source.replace('  taskQueue,\n', '  queue: taskQueue,\n'));
+  const compilerOptions = { incremental: false, paths: {}, typeRoots: [join(root, 'node_modules', '@types')] };
+  const files = ['temporal.ts', 'wrong.ts'];
+  const config = { extends: join(root, 'tsconfig.json'), compilerOptions, files, include: [] };
+  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
+  const tsc = [join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '--noEmit', '-p', folder];
+  const errors = spawnSync(process.execPath, tsc, { encoding: 'utf8' })
+    .stdout.trim()
+    .split(/\n(?! )/);
+  expect(errors).toEqual([expect.stringMatching(/wrong\.ts.*'queue' does not exist in type 'WorkerOptions'/s)]);
+});

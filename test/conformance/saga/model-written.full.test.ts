@@ -1,6 +1,6 @@
 import { describeBatches } from '../describe-batches.ts';
 import { describePrograms } from '../describe-programs.ts';
 
-describeBatches('saga', 8);
+describeBatches('saga');
 /** `search.full.test.ts` tries the right designs. */
-for (const batch of ['saga/fourth', 'saga/fifth']) describePrograms(batch, { step: 13 });
+for (const batch of ['saga/fourth', 'saga/fifth']) describePrograms(batch);

@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { COMMAND } from '../../command.ts';
-import { byLevel, fullTest } from '../../level.ts';
+import { seedOr, sizeOf } from '../../search.ts';
+import { seedFor } from '../seed-for.ts';
 import { pathOf } from './programs.ts';
 import { blamesIn, firstFailureOf, sagaSuiteOn } from './suite.ts';
 
@@ -45,15 +46,14 @@ test.concurrent.each(ON_NEW_ANSWERS)(
   },
 );
 
-fullTest(
-  'the search finds a parallel step that is started twice, under both versions, and passes its twin',
-  async () => {
-    for (const version of ['0.2', '0.1'] as const) {
-      expect(await firstFailureOf(targetOf('sibling-started-again', version))).toBeDefined();
-      expect(await blamesIn(targetOf('siblings-started-once', version), 60, version)).toEqual([]);
-    }
-  },
-);
+test('the search finds a parallel step that is started twice, under both versions, and passes its twin', async () => {
+  for (const version of ['0.2', '0.1'] as const) {
+    expect(await firstFailureOf(targetOf('sibling-started-again', version))).toBeDefined();
+    expect(
+      await blamesIn(targetOf('siblings-started-once', version), sizeOf({ sample: 12, whole: 60 }), seedFor(version)),
+    ).toEqual([]);
+  }
+});
 
 test("the command searches a team's own workflow", () => {
   const cwd = mkdtempSync(join(tmpdir(), 'finality-workflow-'));
@@ -61,7 +61,12 @@ test("the command searches a team's own workflow", () => {
   const workflow = ['--workflow', pathOf('reported', 'acme-booking.workflow.json'), '--max-failures', '1'];
   const run = (target: string, ...more: readonly string[]) =>
     spawnSync(process.execPath, [...COMMAND, 'test', 'saga', target, ...workflow, ...more], { cwd, encoding: 'utf8' });
-  const right = run('builtin:reference', ...byLevel({ run: ['--runs', '12'], full: [] }));
+  const right = run(
+    'builtin:reference',
+    '--seed',
+    String(seedOr(1)),
+    ...sizeOf({ sample: ['--runs', '12'], whole: [] }),
+  );
   expect([right.status, right.stdout]).toEqual([0, expect.stringContaining('only the workflow acme-booking')]);
   const faulty = run('builtin:reference+repeatsWithoutKeys', '--verbose');
   expect([faulty.status, faulty.stdout]).toEqual([1, expect.stringMatching(/deposit|flight/)]);

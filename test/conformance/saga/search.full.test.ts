@@ -1,13 +1,15 @@
 /** No generated schedule blames a right orchestrator. Each design has a seed of its own, so together they meet many scenarios. */
 import { expect, test } from 'vitest';
+import { sizeOf } from '../../search.ts';
+import { seedFor } from '../seed-for.ts';
 import { IN_PYTHON, PROGRAMS, WITH_LONG_TIMERS } from './programs.ts';
 import { blamesIn, firstFailureOf } from './suite.ts';
 
 for (const program of PROGRAMS.filter(({ isRight }) => isRight)) {
   const { name, target } = program;
-  const runs = IN_PYTHON.includes(program) ? 72 : 30;
+  const runs = sizeOf({ sample: 4, whole: IN_PYTHON.includes(program) ? 72 : 30 });
   test.concurrent(`the design ${name} holds ${runs} schedules`, async () => {
-    expect(await blamesIn(target, runs, name)).toEqual([]);
+    expect(await blamesIn(target, runs, seedFor(name))).toEqual([]);
   });
 }
 

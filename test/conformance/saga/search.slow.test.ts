@@ -4,13 +4,14 @@ import { expect, test } from 'vitest';
 import { SAGA } from '../../../conformance/roles/saga/role.ts';
 import { workflowSchema } from '../../../model/saga/workflow-document.ts';
 import { byLevel } from '../../level.ts';
+import { seedOr, sizeOf } from '../../search.ts';
 import { builtin, introducing, suiteOn } from '../wrapped.ts';
 
 test('the reference holds generated schedules', async () => {
   const { exit } = await suiteOn(SAGA, builtin(SAGA), {
     only: ['all-goes-well'],
     jobs: 4,
-    search: { runs: byLevel({ run: 30, full: 400 }) },
+    search: { runs: byLevel({ run: 30, full: sizeOf({ sample: 60, whole: 400 }) }), seed: String(seedOr(1)) },
   });
   expect(exit).toBe(0);
 });

@@ -10,7 +10,6 @@ import { Trial } from '../../../conformance/roles/sink/trial.ts';
 import { SINK_REASONS } from '../../../properties/results/reasons/sink.ts';
 import { evidenceOfCase, evidenceOfFound } from '../../../reports/evidence.ts';
 import { type Explanation, explain } from '../../../reports/explanation/index.ts';
-import { fullTest } from '../../level.ts';
 import { caughtBy, faultsOf, faultySink } from './model-written-sinks.ts';
 import { searchOf, suiteOf } from './suite.ts';
 
@@ -123,7 +122,7 @@ test('the steps show the second crash', async () => {
   expect(keySteps.filter(({ kind }) => kind === 'crash')).toHaveLength(2);
 });
 
-fullTest('no call or answer of the reference is taken for a misstep, in any case', async () => {
+test('no call or answer of the reference is taken for a misstep, in any case', async () => {
   const missteps: string[] = [];
   const { end } = Trial.prototype;
   const spy = vi.spyOn(Trial.prototype, 'end').mockImplementation(function (this: Trial) {

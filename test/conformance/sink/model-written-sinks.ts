@@ -26,6 +26,18 @@ export const faultsOf = (batch: string): readonly LabelledFault[] => read(`${bat
 
 export const designsOf = (batch: string): readonly { readonly name: string }[] => read(`${batch}/right.json`);
 
+interface FirstRun {
+  readonly blamed?: readonly string[];
+  /** The batch `till` has the conclusion for each right design instead. */
+  readonly right?: Readonly<Record<string, { readonly conclusion: string }>>;
+}
+
+/** The right designs that did not pass the first run of their batch. */
+export function falseAlarmsOf(batch: string): readonly string[] {
+  const { blamed = [], right = {} } = read<FirstRun>(`${batch}/first-run.json`);
+  return [...blamed, ...Object.keys(right).filter((name) => right[name]?.conclusion !== 'held')];
+}
+
 /** The sink of a batch with one fault. */
 export async function faultySink(batch: string, flaw: string): Promise<CreateTarget> {
   const { build } = (await import(new URL(`${batch}/core.mjs`, FOLDER).href)) as {

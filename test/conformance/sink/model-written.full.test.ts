@@ -1,9 +1,8 @@
-/** Every model-written fault is caught, by the case that has been seen to catch it, on a labelled clause. Outside `.ci/full` a sample is tried. */
+/** Every model-written fault is caught, by the case that has been seen to catch it, on a labelled clause. */
 import { describe, expect, test } from 'vitest';
 import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
-import { sample } from '../../level.ts';
 import { isLeftOut } from '../left-out.ts';
 import { BATCHES, caughtBy, faultsOf, faultySink, names } from './model-written-sinks.ts';
 
@@ -13,7 +12,7 @@ const known = new Map();
 describe.each(BATCHES)('a sink of the batch %s', (batch) => {
   const faults = faultsOf(batch).filter(({ name }) => !isLeftOut(`sink/${batch}`, name));
 
-  test.each(sample(faults, 4).map((fault) => [fault.name, fault] as const))('%s', async (name, fault) => {
+  test.each(faults.map((fault) => [fault.name, fault] as const))('%s', async (name, fault) => {
     const id = caught[batch]?.[name];
     if (id === undefined) expect.fail(`no case is known to catch it: ${fault.wrong}`);
     let folders = 0;

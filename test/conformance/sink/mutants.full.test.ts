@@ -1,9 +1,13 @@
-/** The search: every case on every mutant. Each is caught by what its row names, and by nothing that does not follow. */
+/**
+ * Every case on a mutant: it is caught by what its row names, and by nothing that does not follow. `.ci/full` runs the first mutant,
+ * and `.ci/search` all of them. `mutants.slow.test.ts` replays every mutant.
+ */
 import { expect, test } from 'vitest';
 import { mailSink } from '../../../conformance/roles/sink/builtin.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { killTablePage } from '../../../scripts/kill-table-page.ts';
+import { sampleOf, searchRows, searchTest } from '../../search.ts';
 import { brokenIn, erredIn, Kills } from '../kills.ts';
 import { EXPECTED, EXPECTED_OF_MAIL, KILL_ROWS } from './expected.ts';
 import { suiteOf, suiteOn, withImplied } from './suite.ts';
@@ -19,7 +23,7 @@ function note(mutant: string, breaks: readonly string[], cases: readonly CaseRes
   );
 }
 
-test.each(EXPECTED_OF_MAIL)('mail: $mutant', async ({ mutant, breaks }) => {
+test.each(searchRows(EXPECTED_OF_MAIL))('mail: $mutant', async ({ mutant, breaks }) => {
   const { cases } = await suiteOf(mailSink(mutant));
   note(`mail: ${mutant}`, breaks, cases);
   expect(brokenIn(cases, true)).toEqual(breaks);
@@ -29,7 +33,7 @@ test.each(EXPECTED_OF_MAIL)('mail: $mutant', async ({ mutant, breaks }) => {
 const TIMEOUT_MS = 1_800_000;
 
 /** Some of them wait more than they work. */
-test.concurrent.each(EXPECTED)(
+test.concurrent.each(sampleOf(EXPECTED, EXPECTED.length))(
   '$mutant',
   async ({ mutant, breaks }) => {
     const { cases } = await suiteOn([mutant]);
@@ -45,8 +49,8 @@ test.concurrent.each(EXPECTED)(
   TIMEOUT_MS,
 );
 
-test('kills.json names a case that kills each of them', () => kills.check());
+searchTest('kills.json names a case that kills each of them', () => kills.check());
 
-test('docs/generated/kill-table.md says which case catches which (`npm run pages:kills` writes it)', async () => {
+searchTest('docs/generated/kill-table.md says which case catches which (`npm run pages:kills` writes it)', async () => {
   await expect(killTablePage(SINK, table, KILL_ROWS)).toMatchFileSnapshot('../../../docs/generated/kill-table.md');
 });

@@ -1,5 +1,8 @@
 /** Sinks behind stdio that a model wrote from the contract's page. */
+
+import { sizeOf } from '../../search.ts';
 import { describePrograms } from '../describe-programs.ts';
+import { seedFor } from '../seed-for.ts';
 
 /** The search needs a virtual clock, and a sink that can prepare. */
 const UNSEARCHED: Readonly<Record<string, string>> = {
@@ -10,8 +13,10 @@ const UNSEARCHED: Readonly<Record<string, string>> = {
 
 for (const batch of ['sink/python', 'sink/python-second'])
   describePrograms(batch, {
-    forRight(seed) {
-      const only = UNSEARCHED[seed];
-      return only === undefined ? { searchOnly: true, runs: 30, seed } : { cases: [only] };
+    forRight(name) {
+      const only = UNSEARCHED[name];
+      return only === undefined
+        ? { searchOnly: true, runs: sizeOf({ sample: 4, whole: 30 }), seed: seedFor(name) }
+        : { cases: [only] };
     },
   });

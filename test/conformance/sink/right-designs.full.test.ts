@@ -7,17 +7,18 @@ import { inProcessTarget } from '../../../conformance/process/targets/in-process
 import { referenceSink } from '../../../conformance/roles/sink/builtin.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
-import { byLevel, IS_FULL } from '../../level.ts';
-import { BATCHES, designsOf, rightSink } from './model-written-sinks.ts';
+import { IS_SEARCH, sizeOf } from '../../search.ts';
+import { seedFor } from '../seed-for.ts';
+import { BATCHES, designsOf, falseAlarmsOf, rightSink } from './model-written-sinks.ts';
 import { searchOf } from './suite.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'finality-designs-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 const known = new Map();
 
-/** Outside `.ci/full` the cases are dealt out among the designs, so that several of them meet each case. */
-const HANDS = byLevel({ run: 40, full: 1 });
-const SCHEDULES = byLevel({ run: 0, full: 12 });
+/** In `.ci/full` the cases are dealt out among the designs, so that several of them meet each case. */
+const HANDS = sizeOf({ sample: 40, whole: 1 });
+const SCHEDULES = sizeOf({ sample: 1, whole: 12 });
 const ALL = BATCHES.flatMap((batch) => designsOf(batch).map(({ name }) => `${batch}/${name}`));
 /** The first case learns what the others depend on. */
 const handOf = (design: string) =>
@@ -33,6 +34,8 @@ describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
   for (const name of names.filter((each) => each.includes('http'))) test(name, () => isNotBlamed(name));
 
   async function isNotBlamed(name: string): Promise<void> {
+    /** The record of a false alarm names no case, so such a design meets all of them. */
+    const meetsAll = IS_SEARCH || falseAlarmsOf(batch).includes(name);
     const { cases, random } = await runSuite(SINK, {
       /** They may use files, and log and world over HTTP. */
       target: inProcessTarget(name, await rightSink(batch, name), true),
@@ -40,8 +43,8 @@ describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
       known,
       patienceMs: 20_000,
       jobs: 16,
-      ...(IS_FULL ? {} : { only: handOf(`${batch}/${name}`) }),
-      search: { runs: SCHEDULES, seed: name, isDefault: true },
+      ...(meetsAll ? {} : { only: handOf(`${batch}/${name}`) }),
+      search: { runs: SCHEDULES, seed: seedFor(name), isDefault: true },
       level: 'MUST',
       dataDir: () => mkdtempSync(join(scratch, 'data-')),
     });
@@ -49,7 +52,7 @@ describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
     expect(blamed.map(({ id, failed, verdict }) => [id, ...failed.map(({ saw }) => saw), verdict])).toEqual([]);
     expect(random?.found ?? []).toEqual([]);
     const passed = cases.filter(({ verdict }) => verdict.verdict === 'passed');
-    if (IS_FULL) expect(passed.length).toBeGreaterThanOrEqual(8);
+    if (meetsAll) expect(passed.length).toBeGreaterThanOrEqual(8);
     passedInAll += passed.length;
   }
 });

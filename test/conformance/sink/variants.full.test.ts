@@ -1,8 +1,8 @@
-/** The suite passes the reference sinks and each right variant. Outside `.ci/full` the cases are dealt out among the variants. */
+/** The suite passes the reference sinks and each right variant. In `.ci/full` the cases are dealt out among the variants. */
 import { describe, expect, test } from 'vitest';
 import { mailSink, type SinkMutant } from '../../../conformance/roles/sink/builtin.ts';
 import { CASES } from '../../../conformance/roles/sink/cases/index.ts';
-import { byLevel, fullTest } from '../../level.ts';
+import { sizeOf } from '../../search.ts';
 import { withoutWorld } from '../capabilities.ts';
 import { brokenIn } from '../kills.ts';
 import { blamedIn, passedIn, suiteOf, suiteOn, VARIANTS } from './suite.ts';
@@ -20,10 +20,10 @@ const STRICT = CASES.filter(({ profile }) => profile === undefined);
 const HANDS = 8;
 /** Every eighth case, or all. */
 const hand = (index: number): readonly string[] | undefined =>
-  byLevel({ run: STRICT.filter((_, at) => at % HANDS === index % HANDS).map(({ id }) => id), full: undefined });
+  sizeOf({ sample: STRICT.filter((_, at) => at % HANDS === index % HANDS).map(({ id }) => id), whole: undefined });
 
 describe('a sink that is right', () => {
-  fullTest('is seen to keep every clause that a case names, in that case', async () => {
+  test('is seen to keep every clause that a case names, in that case', async () => {
     /** What the reference has no capability for, the variant has. */
     const others = ['signsWithEd25519', 'hasAProviderThatExpires', 'writesAbortWhenToldAndEmpty'] as const;
     const all = [...(await suiteOn([])).cases, ...(await suiteOn(others)).cases];
@@ -44,7 +44,7 @@ describe('a sink that is right', () => {
       [],
     );
     expect(clauses.filter(({ verdict }) => verdict.verdict === 'passed').length).toBeGreaterThan(
-      byLevel({ run: 10, full: 44 }),
+      sizeOf({ sample: 10, whole: 44 }),
     );
   });
 
@@ -53,7 +53,7 @@ describe('a sink that is right', () => {
     async (_, names, index) => {
       const result = await suiteOn(names, hand(index));
       expect(blamedIn(result)).toEqual([]);
-      expect(passedIn(result)).toBeGreaterThan(byLevel({ run: 80 / HANDS, full: 80 }));
+      expect(passedIn(result)).toBeGreaterThan(sizeOf({ sample: 80 / HANDS, whole: 80 }));
     },
   );
 
@@ -67,7 +67,7 @@ describe('a sink that is right and can do less', () => {
   test('without world, it is judged by its own report', async () => {
     const result = await suiteOf(withoutWorld(), hand(0));
     expect(blamedIn(result)).toEqual([]);
-    expect(passedIn(result)).toBeGreaterThan(byLevel({ run: 80 / HANDS, full: 80 }));
+    expect(passedIn(result)).toBeGreaterThan(sizeOf({ sample: 80 / HANDS, whole: 80 }));
     expect(result.unseen).toContain('effects but by its own report');
   });
 

@@ -5,12 +5,11 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { runConformance } from '../../../runs/library/conformance.ts';
-import { fullRows, fullTest } from '../../level.ts';
 import { leftRunning } from './systems.ts';
 
 afterEach(() => expect(leftRunning()).toEqual([]));
 
-test.each(['node', ...fullRows(['postgres', 'etcd'])])('the demonstration with %s draws three pages', (stores) => {
+test.each(['node', 'postgres', 'etcd'])('the demonstration with %s draws three pages', (stores) => {
   const folder = mkdtempSync(join(tmpdir(), 'finality-demo-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const args = ['--import', 'tsx', 'examples/demo/run.ts', stores, folder];
@@ -26,7 +25,7 @@ test.each(['node', ...fullRows(['postgres', 'etcd'])])('the demonstration with %
   expect(split).toContain('CRASHES');
 });
 
-fullTest('a copy of the demonstration runs as its README says, in a package that is no module', async () => {
+test('a copy of the demonstration runs as its README says, in a package that is no module', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'finality-copy-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const part of ['demo', 'coordinator/rpc.ts'])
@@ -41,7 +40,7 @@ fullTest('a copy of the demonstration runs as its README says, in a package that
   expect(ok, text).toBe(true);
 });
 
-fullTest('the booking is made once if PostgreSQL dies at COMMIT PREPARED', async () => {
+test('the booking is made once if PostgreSQL dies at COMMIT PREPARED', async () => {
   const { ok, result, text } = await runConformance('system', 'builtin:postgres', { cases: ['store-dies-in-commit'] });
   const { events = [], parties = [] } = result.cases[0]?.timeline ?? {};
   const lines = events.map((event) => `${parties[event.party]?.name} ${event.text}`);

@@ -1,4 +1,4 @@
-/** The demonstration under the search. `SYSTEM_RUNS` makes the first test smaller; `SYSTEM_PAGES` is a folder for the pages. */
+/** The demonstration under the search. `SYSTEM_PAGES` is a folder for the pages. */
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
@@ -6,13 +6,14 @@ import { GENERATOR } from '../../../conformance/roles/system/generator.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { runConformance } from '../../../runs/library/conformance.ts';
 import { folder } from '../../bin/folder.ts';
+import { searchRows, seedOr, sizeOf } from '../../search.ts';
 import { leftRunning } from './systems.ts';
 
 const { finality, path, remove } = folder();
 afterAll(remove);
 afterEach(() => expect(leftRunning()).toEqual([]));
 
-const RUNS = Number(process.env.SYSTEM_RUNS ?? 200);
+const RUNS = sizeOf({ sample: 20, whole: 200 });
 
 /** It takes minutes on an idle machine. */
 const LONG = { timeout: 1_800_000 };
@@ -22,6 +23,7 @@ test(`the demonstration holds under ${RUNS} schedules, with PostgreSQL killed in
   const { ok, result, text } = await runConformance('system', 'builtin:postgres', {
     searchOnly: true,
     runs: RUNS,
+    seed: String(seedOr(1)),
     jobs: 3,
   });
   const struck = caseOf.mock.calls.flatMap(([, { played }]) => played.map(({ at, fault }) => `${fault} at ${at}`));
@@ -32,24 +34,28 @@ test(`the demonstration holds under ${RUNS} schedules, with PostgreSQL killed in
   expect(inMidCommit).not.toEqual([]);
 });
 
-test.each(['one', 'two', 'three'])('the planted split is found from seed %s, shrunk, drawn and replayed', (seed) => {
-  const search = ['--search-only', '--runs', '60', '--seed', seed, '--jobs', '2', '--max-failures', '2'];
-  const run = finality([
-    'test',
-    'system',
-    'builtin:reference+releasesByTimer',
-    ...search,
-    '--json',
-    '--html',
-    'split.html',
-  ]);
-  const { random }: ConformanceResult = JSON.parse(run.out);
-  const split = random?.found.find(({ breaks }) => breaks?.includes('CEF-THM-T1'));
-  process.stdout.write(`seed ${seed}: schedule ${split?.run}, shrunk to ${JSON.stringify(split?.faults)}\n`);
-  /** The shortest: without a fault the act closes, and one that keeps COMMIT from the hotel until its timer splits it. */
-  expect([run.code, split]).toMatchObject([1, { isReproduced: true, scenario: { composites: [{}] }, faults: [{}] }]);
-  expect(readFileSync(join(path, 'split.html'), 'utf8')).toMatch(/<figure data-timeline.*POSTS/s);
-  if (process.env.SYSTEM_PAGES) copyFileSync(join(path, 'split.html'), join(process.env.SYSTEM_PAGES, `${seed}.html`));
-  const again = finality(['replay', split?.id ?? '']);
-  expect([again.code, again.out]).toEqual([1, expect.stringContaining('CEF-THM-T1')]);
-});
+test.each(['one', ...searchRows(['two', 'three'])])(
+  'the planted split is found from seed %s, shrunk, drawn and replayed',
+  (seed) => {
+    const search = ['--search-only', '--runs', '60', '--seed', seed, '--jobs', '2', '--max-failures', '2'];
+    const run = finality([
+      'test',
+      'system',
+      'builtin:reference+releasesByTimer',
+      ...search,
+      '--json',
+      '--html',
+      'split.html',
+    ]);
+    const { random }: ConformanceResult = JSON.parse(run.out);
+    const split = random?.found.find(({ breaks }) => breaks?.includes('CEF-THM-T1'));
+    process.stdout.write(`seed ${seed}: schedule ${split?.run}, shrunk to ${JSON.stringify(split?.faults)}\n`);
+    /** The shortest: without a fault the act closes, and one that keeps COMMIT from the hotel until its timer splits it. */
+    expect([run.code, split]).toMatchObject([1, { isReproduced: true, scenario: { composites: [{}] }, faults: [{}] }]);
+    expect(readFileSync(join(path, 'split.html'), 'utf8')).toMatch(/<figure data-timeline.*POSTS/s);
+    if (process.env.SYSTEM_PAGES)
+      copyFileSync(join(path, 'split.html'), join(process.env.SYSTEM_PAGES, `${seed}.html`));
+    const again = finality(['replay', split?.id ?? '']);
+    expect([again.code, again.out]).toEqual([1, expect.stringContaining('CEF-THM-T1')]);
+  },
+);

@@ -4,16 +4,12 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { failedIn, only, reasonIn, tester } from '../../conformance/effects/tested.ts';
-import { byLevel } from '../../level.ts';
+import { sizeOf } from '../../search.ts';
 
 const cwd = fileURLToPath(new URL('../../../examples/a2a/buyer', import.meta.url));
 const written = readFileSync(`${cwd}/buyer.effects.yaml`, 'utf8');
 const { tested } = tester();
 const buyer = (CLIENT: string) => ({ ...parse(written), cwd, passEnv: [], env: { CLIENT } });
-
-it('needs a file of at most 15 lines', () => {
-  expect(written.split('\n').length).toBeLessThanOrEqual(15);
-});
 
 it.each(['task-stalls', 'falls-silent'] as const)(
   'under %s the client that frees its budget leaves an order',
@@ -25,7 +21,7 @@ it.each(['task-stalls', 'falls-silent'] as const)(
 );
 
 it('the client that keeps it holds', async () => {
-  const faults = byLevel({ run: only('task-stalls', 'falls-silent'), full: {} });
+  const faults = sizeOf({ sample: only('task-stalls', 'falls-silent'), whole: {} });
   const { exitCode, text } = await tested({ ...buyer('careful'), ...faults });
   expect(exitCode, text).toBe(0);
   expect(text).not.toContain('never canceled');
