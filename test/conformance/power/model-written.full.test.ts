@@ -1,8 +1,9 @@
-/** The batch of the blind trial (docs/figures.md), with default options. */
+/** The batch of the blind trial (docs/figures.md), with default options. `.ci/full` gives its right programs a shorter search. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parse } from 'node:path';
 import { expect, test } from 'vitest';
+import { SEARCH_OF_HOOKS } from './right-programs.ts';
 import { inRepository, RESTARTS, user } from './user.ts';
 
 type Expectation = { readonly program: string } & (
@@ -41,7 +42,8 @@ function targetOf(program: string, cwd: string): string {
 test.each(PROGRAMS)('$program is $is', (expectation) => {
   const { run, path } = user();
   const words = ['test', 'sink', targetOf(expectation.program, path)];
-  const { code, text } = run(...words, '--power-loss', '--fail-fast');
+  const search = expectation.is === 'right' ? SEARCH_OF_HOOKS : [];
+  const { code, text } = run(...words, '--power-loss', '--fail-fast', ...search);
   if (expectation.is === 'right') {
     expect(code, text).toBe(0);
     expect(text).not.toContain(NEW_NAME);

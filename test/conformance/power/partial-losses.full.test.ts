@@ -4,12 +4,13 @@ import { afterAll, expect, test } from 'vitest';
 import { cutAtSyncs } from '../../../conformance/roles/log/cases/power-cuts.ts';
 import type { LogCase } from '../../../conformance/roles/log/cases/scene.ts';
 import { SYNC_FAULTS } from '../../../conformance/search/faults.ts';
+import { seedOr, sizeOf } from '../../search.ts';
 import { broken } from '../log/judged.ts';
 import { Servers } from '../log/servers.ts';
 import { postgres, type Store, withPowerLoss } from './stores.ts';
 
-const LOSSES = 200;
-const SEED = process.env.FAST_CHECK_SEED ?? 'partial losses';
+const LOSSES = sizeOf({ sample: 12, whole: 200 });
+const SEED = seedOr(1);
 const servers = new Servers();
 afterAll(() => servers.end());
 
@@ -42,6 +43,6 @@ test.for<readonly [string, number, () => Promise<Store>]>([
   ['etcd', 1, () => servers.etcd()],
 ])(`%s survives ${LOSSES} partial losses`, { timeout: 1_100_000 }, async ([, syncsOfAWrite, store]) => {
   const result = await withPowerLoss(await store(), [partialLosses(syncsOfAWrite)]);
-  expect(broken(result), SEED).toEqual([]);
+  expect(broken(result), `seed ${SEED}`).toEqual([]);
   expect(result.cases.at(-1)?.title).toContain(`${LOSSES} at a sync and ${LOSSES} with a partial loss`);
 });

@@ -2,8 +2,10 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, describe, expect, test } from 'vitest';
 import { LOG_CASES } from '../../../conformance/roles/log/cases/index.ts';
+import { searchRows } from '../../search.ts';
 import { broken } from '../log/judged.ts';
 import { Servers } from '../log/servers.ts';
+import { SEARCH_OF_HOOKS } from './right-programs.ts';
 import { mariadb, postgres, type Store, withPowerLoss } from './stores.ts';
 import { program, user } from './user.ts';
 
@@ -40,7 +42,11 @@ test.each(ROWS)('hooks in %s, %s: %s', (language, way, blame) => {
   const env = { ...process.env, CGO_ENABLED: '0' };
   if (language === 'Go') execFileSync('go', ['build', '-o', 'ledger', program('ledger.go')], { cwd: path, env });
   const words = ['test', 'sink', `hooks:stdio:${COMMANDS[language]} ${way}`];
-  const { code, text } = run(...words, '--power-loss', ...(blame === 'is right' ? [] : ['--runs', '0']));
+  const { code, text } = run(
+    ...words,
+    '--power-loss',
+    ...(blame === 'is right' ? SEARCH_OF_HOOKS : ['--case', 'hooks-restarts']),
+  );
   expect(code, text).toBe(blame === 'is right' ? 0 : 1);
   if (blame === 'is right') return;
   expect(text).toMatch(blame);
@@ -48,7 +54,13 @@ test.each(ROWS)('hooks in %s, %s: %s', (language, way, blame) => {
 });
 
 test('hooks that start a sync and do not wait for it are blamed', () => {
-  const { code, text } = user().run('test', 'sink', `hooks:node ${program('unawaited.mjs')}`, '--power-loss');
+  const { code, text } = user().run(
+    'test',
+    'sink',
+    `hooks:node ${program('unawaited.mjs')}`,
+    '--power-loss',
+    '--fail-fast',
+  );
   expect(code, text).toBe(1);
   expect(text).toMatch(NO_FSYNC);
 });
@@ -59,11 +71,14 @@ describe('servers under --start-cmd', () => {
   const CUTS = LOG_CASES.filter(({ id }) => /^(crash-keeps-decisions|power-cut-at-each-sync)$/.test(id));
   const SAFE_REDIS = '--appendonly yes --appendfsync always';
 
+  /** partial-losses.full.test.ts cuts the power of PostgreSQL and etcd too. */
   test.each<readonly [string, () => Promise<Store>]>([
-    ['PostgreSQL', () => postgres(servers)],
     ['Redis', () => servers.redis(SAFE_REDIS)],
     ['MariaDB', () => mariadb(servers)],
-    ['etcd', () => servers.etcd()],
+    ...searchRows<readonly [string, () => Promise<Store>]>([
+      ['PostgreSQL', () => postgres(servers)],
+      ['etcd', () => servers.etcd()],
+    ]),
   ])('%s with safe settings keeps its decisions', async (_, store) => {
     expect(broken(await withPowerLoss(await store(), CUTS))).toEqual([]);
   });
