@@ -15,6 +15,7 @@ import { CALM, type CompositeBounds } from '../../sims/systems/composite/explore
 import { verifying } from '../../sims/systems/composite/explored/verification.ts';
 import { DRAFT_READER } from '../command.ts';
 import { CHANGES } from '../drafts/changes.ts';
+import { sampleOf } from '../search.ts';
 import { actOf } from '../sims/explorer/acts.ts';
 
 interface Design {
@@ -79,8 +80,11 @@ function verified({ file, bounds, act = actOf(2) }: Design): VerificationResult 
   }
 }
 
+const WRONG = DESIGNS.filter(({ breaks }) => breaks.length > 0);
+const RIGHT = DESIGNS.filter(({ breaks }) => breaks.length === 0);
+
 describe('a protocol design breaks the claims that it cannot keep, and no other', () => {
-  test.each(DESIGNS)('$file breaks $breaks', (design) => {
+  test.each([...WRONG, ...sampleOf(RIGHT, 3, 2)])('$file breaks $breaks', (design) => {
     const { properties, bounded } = verified(design);
     expect(bounded).toBeNull();
     const broken = properties.filter(({ required, verdict }) => required && verdict === 'violated');

@@ -10,6 +10,7 @@ import { decisionLogMachine } from '../../../model/composite/variants/log.ts';
 import { stateKey } from '../../../model/machine/chart-states.ts';
 import { eventKey, OUTPUT_ACTIONS, observe, type RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../../model/machine/table.ts';
+import { sampleOf } from '../../search.ts';
 import { rulesOfDraft } from '../walk.ts';
 
 const REFERENCES: readonly (readonly [string, RoleMachine, number])[] = [
@@ -45,7 +46,7 @@ describe('the table equals XState', () => {
   /** Lazily filled, so that a law walks rows in the order of its own events. */
   const machines: readonly (readonly [string, RoleMachine])[] = [
     ...REFERENCES.map(([name, machine]) => [name, machine] as const),
-    ...MUTATIONS.flatMap(({ id }) => {
+    ...sampleOf(MUTATIONS, 8).flatMap(({ id }) => {
       const rules = rulesOfDraft(`reference+${id}`);
       return [[`child ${id}`, childMachine(rules)] as const, [`head ${id}`, headMachine(rules)] as const];
     }),

@@ -14,6 +14,7 @@ import { explore } from '../../../sims/explorer/search.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/explored/assembly.ts';
 import { CALM, type CompositeBounds } from '../../../sims/systems/composite/explored/bounds.ts';
 import { isJudgedByStep } from '../../../sims/systems/composite/explored/observer.ts';
+import { sampleOf } from '../../search.ts';
 import { actOf } from './acts.ts';
 
 const BOUNDS: CompositeBounds = { ...CALM, coordinatorCrashes: 1, lostReplies: 'of writes', logOutages: 1 };
@@ -26,7 +27,7 @@ function draftOf(name: string) {
 }
 
 describe('every way to a violation', () => {
-  test.each(['M-17', 'M-20', 'M-22', 'M-30', 'M-34', 'M-37', 'M-44'])(
+  test.each(sampleOf(['M-17', 'M-20', 'M-22', 'M-30', 'M-34', 'M-37', 'M-44'], 3))(
     'of %s is a trace that violates the property with its last observation, in as many registry steps',
     (mutation) => {
       const draft = draftOf(`reference+${mutation}`);

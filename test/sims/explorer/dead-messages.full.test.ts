@@ -9,6 +9,7 @@ import { explore } from '../../../sims/explorer/search.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/explored/assembly.ts';
 import { CALM, type CompositeBounds } from '../../../sims/systems/composite/explored/bounds.ts';
 import { isJudgedByStep } from '../../../sims/systems/composite/explored/observer.ts';
+import { sampleOf } from '../../search.ts';
 import { actOf } from './acts.ts';
 
 /** Every state of a search, with what is dead in it left out, by what it is made of and not by its numbers. */
@@ -38,13 +39,18 @@ function searched(name: string, bounds: CompositeBounds, deadMessages: boolean) 
 const BOUNDS: CompositeBounds = { ...CALM, coordinatorCrashes: 1 };
 
 describe('forgetting messages that nobody will listen to', () => {
-  test.each([
-    ['reference', { ...BOUNDS, refusals: true }],
-    ['reference', { ...CALM, lostReplies: 'all', childCrashes: 1 }],
-    ['reference+M-17', BOUNDS],
-    ['reference+M-34', BOUNDS],
-    ['reference+M-30', BOUNDS],
-  ] as const)('%s: fewer states, the same verdicts, and the same states but for what was forgotten', (name, bounds) => {
+  test.each(
+    sampleOf(
+      [
+        ['reference', { ...BOUNDS, refusals: true }],
+        ['reference', { ...CALM, lostReplies: 'all', childCrashes: 1 }],
+        ['reference+M-17', BOUNDS],
+        ['reference+M-34', BOUNDS],
+        ['reference+M-30', BOUNDS],
+      ] as const,
+      3,
+    ),
+  )('%s: fewer states, the same verdicts, and the same states but for what was forgotten', (name, bounds) => {
     const plain = searched(name, bounds, false);
     const reduced = searched(name, bounds, true);
     expect(reduced.explored.states).toBeLessThan(plain.explored.states);

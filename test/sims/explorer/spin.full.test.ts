@@ -15,7 +15,7 @@ test.each(sampleOf([2, 3, 4], 3))('M1 with %i children has the same states and e
   expect(spinOn(children)).toMatchObject({ states, transitions: changingEdges });
 });
 
-test.each(sampleOf(EXPORTED, 9))(
+test.each(sampleOf(EXPORTED, 9, 2))(
   'the export of $draft with $bounds has the same states and verdict on $property',
   (row) => {
     const assembly = assemblyOf(row);

@@ -12,6 +12,7 @@ import { childAt } from '../../../sims/systems/composite/act.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/explored/assembly.ts';
 import { CALM, type CompositeBounds } from '../../../sims/systems/composite/explored/bounds.ts';
 import { isJudgedByStep } from '../../../sims/systems/composite/explored/observer.ts';
+import { sampleOf } from '../../search.ts';
 import { actOf } from './acts.ts';
 
 const BY_STEP = PROPERTIES.filter(isJudgedByStep);
@@ -32,7 +33,7 @@ function searched(name: string, bounds: Partial<CompositeBounds>, children: numb
 }
 
 describe('two composites that share no register', () => {
-  test.each([1, 2])('have the states of one, squared, at %i children each', (children) => {
+  test.each(sampleOf([1, 2], 2))('have the states of one, squared, at %i children each', (children) => {
     const one = searched('reference', {}, children).explored;
     const two = searched('reference', { composites: 2 }, children).explored;
     expect(two.states).toBe(one.states ** 2);
@@ -41,21 +42,26 @@ describe('two composites that share no register', () => {
     expect([...two.exercised].sort()).toEqual([...one.exercised].sort());
   });
 
-  test.each(['M-17', 'M-30', 'M-47'])('%s violates what it does in one', (id) => {
+  test.each(sampleOf(['M-17', 'M-30', 'M-47'], 3))('%s violates what it does in one', (id) => {
     const one = searched(`reference+${id}`, {}, 2).explored;
     const two = searched(`reference+${id}`, { composites: 2 }, 2).explored;
     expect(ids(two.violated)).toEqual(ids(one.violated));
   });
 
-  test.each([
-    ['crashes of either side', { coordinatorCrashes: 1, childCrashes: 1 }],
-    ['an outage of the log', { logOutages: 1 }],
-    ['lost answers', { lostReplies: 'of writes' }],
-    ['revocations and stops', { revocations: 1, stops: 1 }],
-    ['an operator', { operatorActs: 1 }],
-    ['a log that restarts and collects', { logRestarts: 1, logCollections: 1 }],
-    ['accesses in three parts', { logAccess: 'split' }],
-  ] as const)('the reference holds with %s', (_, bounds) => {
+  test.each(
+    sampleOf(
+      [
+        ['crashes of either side', { coordinatorCrashes: 1, childCrashes: 1 }],
+        ['an outage of the log', { logOutages: 1 }],
+        ['lost answers', { lostReplies: 'of writes' }],
+        ['revocations and stops', { revocations: 1, stops: 1 }],
+        ['an operator', { operatorActs: 1 }],
+        ['a log that restarts and collects', { logRestarts: 1, logCollections: 1 }],
+        ['accesses in three parts', { logAccess: 'split' }],
+      ] as const,
+      3,
+    ),
+  )('the reference holds with %s', (_, bounds) => {
     const { explored } = searched('reference', { ...bounds, composites: 2 }, 1);
     expect(explored.ended).toBe('complete');
     expect(explored.violated).toEqual([]);

@@ -11,7 +11,7 @@ import partitioned from '../../../examples/systems/three-phase-partitioned.ts';
 import { twoPhase } from '../../../examples/systems/two-phase.ts';
 import hasty from '../../../examples/systems/two-phase-hasty.ts';
 import { replayedOpenWalk } from '../../../sims/open/replayed-walk.ts';
-import { searchTest } from '../../search.ts';
+import { sampleOf, searchTest } from '../../search.ts';
 import { simulated, systemOf, verdictsOf, verified } from './fixture.ts';
 import { paxosTwin, type Twin, twoPhaseTwin } from './models/index.ts';
 import { ABD, PAXOS, register } from './models/registers.ts';
@@ -33,7 +33,7 @@ test.each([
 test('Spin counts the same states and steps of TwoPhase', () => expectSpinAgrees(twoPhaseTwin(6)));
 searchTest('Spin counts the same states and steps of Paxos Commit', () => expectSpinAgrees(paxosTwin(3)));
 
-describe.each([
+const VARIANTS = [
   { name: 'two-phase commit needs every vote', right: twoPhase(3), wrong: hasty, broken: 'agree' },
   {
     name: 'Paxos Commit survives an acceptor, but no quorum of one',
@@ -44,16 +44,23 @@ describe.each([
   { name: 'three-phase commit splits under a partition', right: threePhase, wrong: partitioned, broken: 'agree' },
   { name: 'a lease needs fencing', right: fenced, wrong: unfenced, broken: 'ordered' },
   { name: 'the acceptors of a log must be durable', right: quorumLog, wrong: inMemory, broken: 'agree' },
-])('$name', ({ right, wrong, broken }) => {
+];
+
+describe.each(VARIANTS)('$name', ({ wrong, broken }) => {
+  test('the wrong variant fails, and its schedule replays', () => {
+    const { result, walks = [] } = verified(wrong, { ample: 1, liveness: false });
+    expect(result.failures.map(({ property }) => property)).toEqual([broken]);
+    expect(walks.map((saved) => replayedOpenWalk(systemOf(wrong), saved).result.verdict)).toEqual(['STILL FAILS']);
+  });
+});
+
+describe.each(sampleOf(VARIANTS, 3))('$name', ({ right, wrong, broken }) => {
   test('the right variant holds', () => {
     expect(new Set(Object.values(verdictsOf(right)))).toEqual(new Set(['held']));
     expect(simulated(right)).toEqual([]);
   });
 
-  test('the wrong one fails, and its schedule replays', () => {
-    const { result, walks = [] } = verified(wrong, { ample: 1, liveness: false });
-    expect(result.failures.map(({ property }) => property)).toEqual([broken]);
-    expect(walks.map((saved) => replayedOpenWalk(systemOf(wrong), saved).result.verdict)).toEqual(['STILL FAILS']);
+  test('seeded runs catch the wrong variant too', () => {
     expect(simulated(wrong, 20_000)).toEqual([broken]);
   });
 });

@@ -131,7 +131,7 @@ function byTicks({ parties, happenings, network, time }: Model, within: number) 
 }
 
 const SYSTEMS = 50;
-const SEEDS = Array.from({ length: sizeOf({ sample: 2, whole: 20 }) }, (_, index) => seedOr(0) + index);
+const SEEDS = Array.from({ length: sizeOf({ sample: 1, whole: 20 }) }, (_, index) => seedOr(0) + index);
 
 test.each(SEEDS)(
   'zones agree with ticks, their counterexamples have times, and runs stay within them: seed %i',

@@ -9,6 +9,7 @@ import { compositeAssembly } from '../../../../../sims/systems/composite/explore
 import { CALM, type CompositeBounds } from '../../../../../sims/systems/composite/explored/bounds.ts';
 import { isJudgedByStep } from '../../../../../sims/systems/composite/explored/observer.ts';
 import { isRequired } from '../../../../../sims/systems/composite/required.ts';
+import { sampleOf, searchTest } from '../../../../search.ts';
 import { actOf } from '../../../explorer/acts.ts';
 
 function draftOf(name: string): Draft {
@@ -27,7 +28,8 @@ function exploreDraft(name: string, bounds: CompositeBounds, options: Partial<Se
   return explore(rows, { ...BOUNDLESS, symmetry: true, mostStates: 2_000_000, ...options });
 }
 
-test('the reference draft violates nothing, whatever the order', () => {
+/** test/sims/explorer/references.full.test.ts makes a similar search through the command. */
+searchTest('the reference draft violates nothing, whatever the order', () => {
   const explored = exploreDraft('reference', { ...TWO, childCrashes: 1, refusals: true });
   expect(explored.ended).toBe('complete');
   expect(explored.violated.map(({ id }) => id)).toEqual([]);
@@ -81,20 +83,26 @@ describe('children of every group', () => {
   });
 });
 
-test.each([
-  ['a second coordinator', { secondCoordinator: true }, 'WIN'],
-  ['a handle that is revoked', { revocations: 1 }, 'CUR'],
-  ['an operator', { operatorActs: 1 }, 'OPS'],
-  ['a child that is stopped by law', { stops: 1 }, 'FENCE'],
-  ['wrong presentations and an undo', { attacks: 1 }, 'BIND'],
-  ['a store that is down', { storeDown: true, atOnce: true }, 'CODES'],
-  [
-    'a log that restarts, collects and answers from elsewhere',
-    { logRestarts: 1, logCollections: 1, replica: true },
-    'A1',
-  ],
-  ['an impatient child', { impatience: 1 }, 'A3'],
-] as const)('with %s the reference violates nothing either', (_, bounds, exercised) => {
+test.each(
+  sampleOf(
+    [
+      ['a second coordinator', { secondCoordinator: true }, 'WIN'],
+      ['a handle that is revoked', { revocations: 1 }, 'CUR'],
+      ['an operator', { operatorActs: 1 }, 'OPS'],
+      ['a child that is stopped by law', { stops: 1 }, 'FENCE'],
+      ['wrong presentations and an undo', { attacks: 1 }, 'BIND'],
+      ['a store that is down', { storeDown: true, atOnce: true }, 'CODES'],
+      [
+        'a log that restarts, collects and answers from elsewhere',
+        { logRestarts: 1, logCollections: 1, replica: true },
+        'A1',
+      ],
+      ['an impatient child', { impatience: 1 }, 'A3'],
+    ] as const,
+    2,
+    1,
+  ),
+)('with %s the reference violates nothing either', (_, bounds, exercised) => {
   const explored = exploreDraft('reference', { ...CALM, lostReplies: 'of writes', ...bounds });
   expect(explored.ended).toBe('complete');
   expect(explored.violated.map(({ id }) => id)).toEqual([]);

@@ -5,6 +5,7 @@ import { parseDraft } from '../../../../../model/composite/draft.ts';
 import { finished } from '../../../../../sims/explorer/slices.ts';
 import type { Act } from '../../../../../sims/systems/composite/act.ts';
 import { closingSmall } from '../../../../../sims/systems/composite/explored/small-closure.ts';
+import { sampleOf } from '../../../../search.ts';
 import { actOf } from '../../../explorer/acts.ts';
 
 function closure(name: string, children = 3) {
@@ -14,7 +15,7 @@ function closure(name: string, children = 3) {
 }
 
 describe('closure in small composites', () => {
-  test.each(['reference', 'reference+profile=mitigation_cdl', 'reference+profile=mitigation_nocdl'])(
+  test.each(sampleOf(['reference', 'reference+profile=mitigation_cdl', 'reference+profile=mitigation_nocdl'], 3))(
     '%s closes on every fair way',
     (name) => {
       expect(closure(name)).toMatchObject({ verdict: 'held', stuck: null, lasso: null });
