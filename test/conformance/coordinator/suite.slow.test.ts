@@ -13,6 +13,7 @@ import { COORDINATOR_RULES } from '../../../model/composite/coordinator-rules.ts
 import { mutation, mutationsOf } from '../../../model/composite/mutations.ts';
 import { CLAUSES } from '../../../model/registry/index.ts';
 import { AT_A_COORDINATOR, type Breach } from '../../../scripts/coordinator-coverage.ts';
+import { byLevel, fullRows, unlessCostly } from '../../level.ts';
 import { IS_SEARCH, sampleOf } from '../../search.ts';
 import { REASON_OF } from './reasons.ts';
 
@@ -33,11 +34,15 @@ const CASES = COORDINATOR.cases.map(({ id }) => id);
 const LONG = ['statechart-paths', 'hundreds-have-ended', 'many-are-open', 'dozens-of-calls-hang'];
 const SOME = CASES.filter((id) => IS_SEARCH || !LONG.includes(id));
 
-test.each([
-  ['builtin:reference', CASES],
-  ['builtin:reference+ticks', SOME],
-  [`module:${starter('coordinator.ts')}`, SOME],
-  [`stdio:python3 '${starter('coordinator.py')}'`, sampleOf(SOME, 4)],
+type Row = readonly [target: string, ids: readonly string[]];
+
+test.each<Row>([
+  ['builtin:reference', byLevel({ run: SOME, full: CASES })],
+  ...fullRows<Row>([
+    ['builtin:reference+ticks', SOME],
+    [`module:${starter('coordinator.ts')}`, SOME],
+    [`stdio:python3 '${starter('coordinator.py')}'`, sampleOf(SOME, 4)],
+  ]),
 ])('passes the named cases: %s', async (name, ids) => {
   const { cases, coverage } = await run(name, ids);
   const others = cases.filter(({ verdict }) => verdict.verdict !== 'passed');
@@ -103,15 +108,17 @@ test('each mutation of a rule that the coordinator follows has a twin', () => {
   expect(ids.filter((id) => !twins.includes(id))).toEqual([]);
 });
 
-test.each(
-  [...new Map(BREACHES.map((each) => [each.join(), each])).values()].map(
-    ([name, id, clause]) => [name, id, clause] as const,
-  ),
-)('catches %s in %s', async (name, id, clause) => {
-  const [result] = (await run(`builtin:reference+${name}`, [id])).cases;
-  expect(result?.failed.map((each) => each.clause)).toContain(clause);
-  expect(result?.reasons?.[0]?.code).toBe(`coordinator/${REASON_OF[name]}`);
-  const twin = twinOf(name);
-  if (twin !== undefined && !BY_CLAUSE.includes(name))
-    expect(result?.violated.map(({ property }) => property)).toContain(mutation(twin)?.caughtBy);
-});
+const DISTINCT = [...new Map(BREACHES.map((each) => [each.join(), each])).values()];
+const PLAYED = unlessCostly(DISTINCT, ([, id]) => LONG.includes(id));
+
+test.each(PLAYED.map(([name, id, clause]) => [name, id, clause] as const))(
+  'catches %s in %s',
+  async (name, id, clause) => {
+    const [result] = (await run(`builtin:reference+${name}`, [id])).cases;
+    expect(result?.failed.map((each) => each.clause)).toContain(clause);
+    expect(result?.reasons?.[0]?.code).toBe(`coordinator/${REASON_OF[name]}`);
+    const twin = twinOf(name);
+    if (twin !== undefined && !BY_CLAUSE.includes(name))
+      expect(result?.violated.map(({ property }) => property)).toContain(mutation(twin)?.caughtBy);
+  },
+);

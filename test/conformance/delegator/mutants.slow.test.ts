@@ -1,6 +1,6 @@
 /** Each mutant of the delegator meets the case that is recorded as killing it. `mutants.full.test.ts` is the search. */
 import { expect, test } from 'vitest';
-import { unlessCostly } from '../../level.ts';
+import { sample, unlessCostly } from '../../level.ts';
 import { Kills } from '../kills.ts';
 import { EXPECTED } from './expected.ts';
 import { MUTANTS } from './mutants.ts';
@@ -13,9 +13,16 @@ test('every mutant has a row of expected clauses', () => {
   expect(EXPECTED.map(({ mutant }) => mutant).sort()).toEqual(wrong.sort());
 });
 
-/** To wait for what a hundred tasks never do takes longer than all others together. `leaksItsWorkers` breaks the same clause. */
-const PLAYED = unlessCostly(EXPECTED, ({ mutant }) => mutant === 'servesOnePage');
+/** Their cases have a hundred tasks, or wait for what never comes. */
+const COSTLY = [
+  'servesOnePage',
+  'loadsTheLatest',
+  'leaksItsWorkers',
+  'dropsOldOnesAtARestart',
+  'escalatesOncePerAgent',
+];
+const AFFORDABLE = unlessCostly(EXPECTED, ({ mutant }) => COSTLY.includes(mutant));
 
-test.concurrent.each(PLAYED)('$mutant breaks $breaks', (row) =>
+test.concurrent.each(sample(AFFORDABLE, 4))('$mutant breaks $breaks', (row) =>
   kills.replay(row, (only) => suiteOn([row.mutant], only)),
 );

@@ -2,13 +2,14 @@
 import { expect, test } from 'vitest';
 import { SAGA_MUTANTS } from '../../../conformance/roles/saga/builtin.ts';
 import { CASES } from '../../../conformance/roles/saga/cases/index.ts';
+import { fullTest, sample, unlessCostly } from '../../level.ts';
 import { Kills } from '../kills.ts';
 import { EXPECTED } from './expected.ts';
 import { sagaSuiteOn } from './suite.ts';
 
 const kills = new Kills('saga');
 
-test('the reference keeps every clause of every case', async () => {
+fullTest('the reference keeps every clause of every case', async () => {
   const { cases } = await sagaSuiteOn('builtin:reference');
   for (const { id, clauses } of CASES) {
     const found = cases.find((each) => each.id === id);
@@ -26,6 +27,10 @@ test('every mutant has a row of expected clauses', () => {
   );
 });
 
-test.concurrent.each(EXPECTED)('$mutant breaks $own', ({ mutant, own, breaks }) =>
+/** Their cases have many sagas, or wait for an end that never comes. */
+const COSTLY = ['triesForEver', 'recoversOnePage', 'recoversTheLatest', 'sleepsInItsWorkers', 'guessesAfterPolling'];
+const AFFORDABLE = unlessCostly(EXPECTED, ({ mutant }) => COSTLY.includes(mutant));
+
+test.concurrent.each(sample(AFFORDABLE, 3))('$mutant breaks $own', ({ mutant, own, breaks }) =>
   kills.replay({ mutant, breaks: own }, (only) => sagaSuiteOn(`builtin:reference+${mutant}`, { only }), breaks),
 );
