@@ -145,7 +145,7 @@ const CLOCK_FAULTS: Readonly<Record<string, readonly [rule: string, fault: Fault
   E04: ['EFFECT-ACK.projected', 'rival'],
   E06: ['SAGA-SUCCESS', 'time-passes'],
   E07: ['EFFECT-BOOKS.pay', 'time-passes'],
-  E08: ['', 'time-passes'],
+  E08: ['EFFECT-ACK.payment', 'time-passes'],
   E10: ['SAGA-DOUBLE.row', 'time-passes'],
 };
 

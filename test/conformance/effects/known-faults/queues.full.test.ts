@@ -23,14 +23,23 @@ const REASONS: Readonly<Record<string, unknown>> = {
   graphile: 'job/before-commit',
 };
 
+/**
+ * Celery acknowledges a job in one process while another runs it. In a new worker the acknowledgement may reach Redis only after the
+ * kill, and the report then says no more than that the job was not delivered again.
+ */
+const REASONS_IN_REPLAY: typeof REASONS = {
+  ...REASONS,
+  celery: expect.stringMatching(/^job\/(removed-early|not-redelivered)$/),
+};
+
 for (const fault of QUEUE_JOBS.faults)
   describe(fault.name, () => {
     const [rule = ''] = fault.rules;
-    const reason = REASONS[fault.name.replace('/clock', '')];
+    const queue = fault.name.replace('/clock', '');
 
     test('the wrong job fails under its recorded schedule, and the right job does not', async () => {
       const { result, text } = await expectCaught(fault);
-      expect(reasonIn(result, rule), text).toEqual(reason);
+      expect(reasonIn(result, rule), text).toEqual(REASONS_IN_REPLAY[queue]);
       await expectTwinHolds(fault);
     });
 
@@ -38,7 +47,7 @@ for (const fault of QUEUE_JOBS.faults)
       `the search finds the wrong job, and ${REPLAYS} replays fail`,
       async () => {
         const { result, text } = await expectFound(fault);
-        expect(reasonIn(result, rule), text).toEqual(reason);
+        expect(reasonIn(result, rule), text).toEqual(REASONS[queue]);
         await pooled(Array.from({ length: REPLAYS }), REPLAYS_AT_ONCE, async () => {
           const again = await replay(fault.name, 'faulty');
           expect(failedIn(again.result), again.text).toContain(rule);
