@@ -3,6 +3,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { folder } from '../../bin/folder.ts';
+import { fullTest } from '../../level.ts';
 import { CAN_CONTAIN, fileOf, only, PROGRAMS } from './tested.ts';
 
 const { path, finality, written, remove } = folder();
@@ -38,7 +39,7 @@ describe('a failure', () => {
     expect(finality(replay)).toMatchObject({ code: 0, out: expect.stringContaining('FIXED') });
   });
 
-  it('from elsewhere runs no program by itself, and diverges if its call is gone', () => {
+  fullTest('from elsewhere runs no program by itself, and diverges if its call is gone', () => {
     const steps = [{ at: 'pay.commit#9', fault: 'reply-cut' }];
     const failure = { format: 'composite-finality/effects-failure', version: 1, target: shop(''), breaks: [], steps };
     written('foreign.json', JSON.stringify(failure));
@@ -50,7 +51,7 @@ describe('a failure', () => {
   });
 });
 
-it('shards add up to the result of one machine', () => {
+fullTest('shards add up to the result of one machine', () => {
   shop('unknownIsFailure');
   for (const index of [1, 2]) test('--shard', `${index}/2`, '--events', `${index}.ndjson`);
   const merged = finality(['runs', 'merge', '1.ndjson', '2.ndjson', '--json']);
@@ -63,7 +64,7 @@ it('an option of other roles is refused, and so is one of effects elsewhere', ()
 });
 
 describe('finality learn', () => {
-  it('drafts a file that can be tested, with the undos that only a refusal shows', () => {
+  fullTest('drafts a file that can be tested, with the undos that only a refusal shows', () => {
     const { code, out, err } = finality([
       'learn',
       ...SANDBOX,
@@ -93,7 +94,7 @@ describe('finality learn', () => {
     expect(test()).toMatchObject({ code: 0, out: expect.stringContaining('"guessed"') });
   });
 
-  it('finds host names and the Stripe preset by itself', () => {
+  fullTest('finds host names and the Stripe preset by itself', () => {
     const { out, err } = finality([
       'learn',
       ...SANDBOX,
@@ -110,7 +111,7 @@ describe('finality learn', () => {
     });
   });
 
-  it('writes no secret into the draft, and says where it went', () => {
+  fullTest('writes no secret into the draft, and says where it went', () => {
     const env = ['--env', 'API_TOKEN=hunter2hunter2', 'REGION=eu'];
     const curl = [
       'curl',
