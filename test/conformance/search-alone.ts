@@ -1,11 +1,11 @@
 /**
  * The default search without the named cases must catch each mutant that `left-out.ts` does not name. Nothing is shrunk.
- * `.ci/full` searches the first mutant, and `.ci/search` all of them. The seed is the default one in both.
+ * `.ci/full` searches the mutant `sampled`, and `.ci/search` all of them. The seed is the default one in both.
  */
 import { describe, expect, test } from 'vitest';
 import type { SuiteOptions } from '../../conformance/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
-import { sampleOf } from '../search.ts';
+import { searchRows, sizeOf } from '../search.ts';
 import { isLeftOut, SEARCH_ALONE } from './left-out.ts';
 
 type Options = Pick<SuiteOptions, 'search' | 'searching' | 'signal'>;
@@ -13,12 +13,14 @@ type Options = Pick<SuiteOptions, 'search' | 'searching' | 'signal'>;
 export function testSearchAlone<Name extends string>(
   role: string,
   rows: readonly { readonly mutant: Name }[],
+  sampled: NoInfer<Name>,
   run: (mutant: Name, options: Options) => Promise<ConformanceResult>,
 ): void {
   const demanded = rows.filter(({ mutant }) => !isLeftOut(`${role}/${SEARCH_ALONE}`, mutant));
+  const searched = sizeOf({ sample: rows.filter(({ mutant }) => mutant === sampled), whole: searchRows(demanded) });
 
   describe('generated schedules alone', () => {
-    test.concurrent.each(sampleOf(demanded, demanded.length))('catch $mutant', async ({ mutant }) => {
+    test.concurrent.each(searched)('catch $mutant', async ({ mutant }) => {
       const stop = new AbortController();
       const searching = (_played: number, _of: number | null, failures: number) => {
         if (failures > 0) stop.abort('the mutant is caught');

@@ -86,4 +86,4 @@ test.concurrent.each(searchRows(EXPECTED))('$mutant ($from) breaks $breaks, and 
 
 searchTest('kills.json names a case that kills each of them', () => kills.check());
 
-testSearchAlone('agent', EXPECTED, (mutant, options) => suiteOn([mutant], [], options));
+testSearchAlone('agent', EXPECTED, 'signsWithAnotherKey', (mutant, options) => suiteOn([mutant], [], options));

@@ -9,7 +9,9 @@ import { testSearchAlone } from '../search-alone.ts';
 import { EXPECTED } from './expected.ts';
 import { suiteOn } from './suite.ts';
 
-testSearchAlone('delegator', EXPECTED, (mutant, options) => suiteOn([mutant], [], { ...options, jobs: 1 }));
+testSearchAlone('delegator', EXPECTED, 'freesOnCanceled', (mutant, options) =>
+  suiteOn([mutant], [], { ...options, jobs: 1 }),
+);
 
 const kills = new Kills('delegator');
 
