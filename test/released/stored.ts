@@ -11,6 +11,7 @@ export const VERSION_OF = {
   '17cb4506': '0.2.0',
   '178726fc': '0.3.0',
   '9ba26207': '0.4.0',
+  '54ba82cd': '0.5.0',
 } as const;
 export type Release = keyof typeof VERSION_OF;
 export const RELEASES = Object.keys(VERSION_OF) as readonly Release[];
