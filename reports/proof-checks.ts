@@ -60,6 +60,7 @@ export const lostProofChecks = ({ drafts, lostProofs = [] }: ComparisonResult): 
 /** What a reader would wrongly conclude from a pass. */
 export function proofCaveat({ properties }: ProofResult): string | undefined {
   const verdictOn = (id: string): string | undefined => properties.find(({ property }) => property === id)?.verdict;
+  /** Only a record of version 0.5.0 or earlier has such a remark. */
   const seenViolated = properties.filter(({ verdict, remark }) => verdict === 'left to verify' && remark !== null);
   if (seenViolated.length > 0)
     return `${seenViolated.map(({ property }) => property).join(', ')}: no part of this proof, and violated in a seeded run`;

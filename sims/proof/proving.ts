@@ -52,7 +52,9 @@ export function* proving(provable: Provable, mostViews: number, runs = 0): Slice
   const open = required.filter(({ id }) => attempt.unproved.has(id));
   const searched = yield* refuting(system, open, provable.searches);
   const inRuns = runs === 0 ? NOT_CROSS_CHECKED : yield* provable.crossCheck(runs);
-  const refutations = required.flatMap(({ id }) => searched.get(id) ?? inRuns.violated.get(id) ?? []);
+  /** Seeded runs check every claim of the draft, also those that the prover leaves to `verify`. */
+  const claimed = system.properties.filter((each) => unclaimed(each) === null);
+  const refutations = claimed.flatMap(({ id }) => searched.get(id) ?? inRuns.violated.get(id) ?? []);
 
   function judged(each: Property): Pick<ProvedProperty, 'verdict' | 'remark' | 'view' | 'exercised'> {
     const [unproved, excuse] = [attempt.unproved.get(each.id), unclaimed(each)];
@@ -71,7 +73,7 @@ export function* proving(provable: Provable, mostViews: number, runs = 0): Slice
     }
     if (excuse !== null) return { verdict: 'not claimed', remark: excuse, view: null };
     if (unproved !== undefined) return { verdict: 'not proved', remark: unproved.why, view: unproved.view };
-    return inRuns.violated.has(each.id) ? { ...LEFT, remark: VIOLATED_IN_A_RUN } : LEFT;
+    return LEFT;
   }
 
   return {
@@ -88,7 +90,7 @@ export function* proving(provable: Provable, mostViews: number, runs = 0): Slice
       properties: [
         ...system.properties.map((each) => {
           const verdict = judged(each);
-          const isRequired = required.includes(each) && verdict.exercised !== false;
+          const isRequired = verdict.verdict === 'violated' || (required.includes(each) && verdict.exercised !== false);
           return { property: each.id, rule: each.rule, required: isRequired, ...verdict };
         }),
         ...provable.own.map((property) => ({
@@ -104,8 +106,6 @@ export function* proving(provable: Provable, mostViews: number, runs = 0): Slice
     failures: refutations.flatMap(({ failure }) => failure ?? []),
   };
 }
-
-const VIOLATED_IN_A_RUN = 'a seeded run violates it, which finality sim shows';
 
 /** For those who only ask whether these properties are proved. */
 export const narrowed = ({ unreached: _, ...provable }: Provable, ids: readonly string[]): Provable => ({

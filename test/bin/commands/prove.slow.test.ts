@@ -115,6 +115,20 @@ test.each([
   });
 });
 
+test('a seeded run that violates a claim outside the proof fails the run, replays, and gets a no from the gate', () => {
+  const draft = file('test/bin/commands/early-receipt.ts');
+  const { code, out } = run('prove --json --allow none --log-access atomic --runs 50 --events early --draft', draft);
+  const result: ProofResult = JSON.parse(out);
+  expect([code, having(result, 'violated')]).toEqual([1, ['RCPT']]);
+  expect(run(result.failures[0]?.replay.replace('finality ', '') ?? '')).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('RCPT'),
+  });
+  run('prove --allow none --log-access atomic --runs 0 --events unchecked --draft', draft);
+  expect(run('gate unchecked --write-policy early.json').code).toBe(0);
+  expect(run('gate early --policy early.json')).toMatchObject({ code: 1, out: expect.stringContaining('RCPT') });
+});
+
 for (const name of ['third-crash', 'three-votes'])
   fullTest(`the default search of verify passes ${name}`, () => {
     expect(run('verify --draft', unbounded(name))).toMatchObject({ code: 0 });
