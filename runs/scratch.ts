@@ -1,10 +1,12 @@
 /** A folder for as long as a run takes. The folder and every process that was started with a data folder in it end with the run. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { killStrays } from '../io/launch/process.ts';
+import { removeUnlessMounted } from '../io/mounts.ts';
 import { systemReason } from './files.ts';
 import { badInput } from './input-error.ts';
+import { notice } from './notices.ts';
 
 function made(): string {
   try {
@@ -32,7 +34,8 @@ export class Scratch {
   readonly end = (): void => {
     process.removeListener('exit', this.end);
     killStrays(this.path);
-    /** A process that was just killed may have written once more. */
-    rmSync(this.path, { recursive: true, force: true, maxRetries: 5 });
+    const mountPoint = removeUnlessMounted(this.path);
+    if (mountPoint !== undefined)
+      notice(`note: ${this.path} is not removed, because something is mounted at ${mountPoint}. Unmount that first.`);
   };
 }

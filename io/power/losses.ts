@@ -1,7 +1,9 @@
 /** What a cut leaves of a watched folder, and what it loses. It reads the folder, and changes nothing. */
 import { createHash } from 'node:crypto';
 import { fstatSync, readdirSync, readlinkSync } from 'node:fs';
+import { relative } from 'node:path';
 import { attempt, procFile } from '../launch/tree.ts';
+import { mountPointIn } from '../mounts.ts';
 import { deviceOf, type InodeId } from './calls.ts';
 import { differingBytes, type Pick, tornContent } from './durable-bytes.ts';
 import { type Change, pathsIn, type Tree } from './durable-names.ts';
@@ -130,6 +132,11 @@ function refuseForeignFile({ inode, isWritten }: WatchedFile, path: string, name
 /** Throws `Unseen` if the folder is not as the supervised calls have left it, or if somebody may still write there. */
 export function refuseOutsiders(folder: WatchedFolder): void {
   const { names, root, inodes, path: rootPath } = folder;
+  const mountPoint = mountPointIn(rootPath);
+  if (mountPoint !== undefined)
+    throw new Unseen(
+      `something is mounted at ${relative(rootPath, mountPoint) || 'the data folder'}, where nothing is rolled back`,
+    );
   if (idAt(rootPath) !== root.id) throw new Unseen('the data folder itself was removed or replaced');
   for (const [path, id] of [['', root.id] as const, ...pathsIn(names.live, root.id)]) {
     const [inode, known] = [inodes.get(id), names.live.get(id)];

@@ -13,6 +13,7 @@ import {
   holdOpenFile,
   holdPath,
   type Inode,
+  idAt,
   idIn,
   namesIn,
   pathTo,
@@ -298,9 +299,14 @@ export class WatchedFolder {
     const inode = holdOpenFile(thread, descriptor);
     if (inode === undefined) return undefined;
     const isFile = inode.id === id && inode.kind === 'file';
+    const path = readlinkSync(pathTo(inode));
+    const pathInFolder = this.pathOf(inode);
     /** Libraries map files that they only read. */
-    if (isFile && kind !== 'map' && this.pathOf(inode) === undefined && !this.elsewhere.has(id))
-      this.elsewhere.set(id, { path: readlinkSync(pathTo(inode)), isSynced: false });
+    if (isFile && kind !== 'map' && pathInFolder === undefined && !this.elsewhere.has(id))
+      this.elsewhere.set(id, { path, isSynced: false });
+    /** A mount in a namespace of the target is not in our table of mounts, but the same path leads us to another file. */
+    if (isFile && pathInFolder !== undefined && !DELETED.test(path) && idAt(path) !== id)
+      this.doubt ??= `${pathInFolder} lies in something that is mounted in the data folder, where nothing is rolled back`;
     if (isFile && sizeOf(inode) === 0) return this.adopt(inode);
     release(inode);
     return undefined;

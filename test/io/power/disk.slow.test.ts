@@ -225,3 +225,14 @@ test.each(['a', 'other'])(
 test('a folder that is not empty is refused', () => {
   expect(() => diskAt(join(newDisk().folder, '..'))).toThrow('not ours to roll back');
 });
+
+test('a file behind a mount that only the target sees is not rolled back, and does not pass for durable', async () => {
+  const disk = newDisk();
+  const mounted = 'mount --bind .. d && echo new >> d/outside';
+  await runPython(disk, `os.mkdir("d"); sync("."); assert os.system("unshare -rm sh -c '${mounted}'") == 0`);
+  await disk.cut();
+  expect([readFileSync(join(disk.folder, '../outside'), 'utf8'), disk.use.doubt]).toEqual([
+    'oldnew\n',
+    expect.stringContaining('d/outside lies in something that is mounted'),
+  ]);
+});

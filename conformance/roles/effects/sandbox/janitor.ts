@@ -1,14 +1,15 @@
 /** Removes what a search leaves on the machine, also if the harness is killed first. */
 import { spawn, spawnSync } from 'node:child_process';
-import { appendFileSync, rmSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { attempt, newTag, type Tag } from '../../../../io/launch/tree.ts';
+import { removeUnlessMounted } from '../../../../io/mounts.ts';
 import { JANITOR } from './scripts.ts';
 
 /** A program may leave folders that are read-only, as Go's module cache does. What cannot be removed costs no verdict. */
 export function removeFolder(folder: string): void {
   const remove = () => {
-    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    removeUnlessMounted(folder);
     return true;
   };
   if (attempt(remove) === true) return;

@@ -1,8 +1,9 @@
 /** Hooks that run in a fresh folder, with their provider. One rig serves a case, or generated schedules until one fails. */
 
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { removeUnlessMounted } from '../../../../../io/mounts.ts';
 import { type Connection, connect } from '../../../../../kit/hooks/open.ts';
 import { refuseDaemonOfSetup } from '../../../../power/run.ts';
 import type { TrialOptions } from '../../../../trial.ts';
@@ -66,6 +67,6 @@ export async function inOtherRig<T>(source: Source, work: (rig: Rig) => Promise<
     return await work(rig);
   } finally {
     await rig.end();
-    rmSync(folder, { recursive: true, force: true });
+    removeUnlessMounted(folder);
   }
 }

@@ -1,0 +1,31 @@
+/**
+ * A program under test may mount a folder of the user into its data folder. A bind mount has the device of what it shows,
+ * so only the kernel's table of mounts tells it from an ordinary folder.
+ */
+import { realpathSync, rmSync } from 'node:fs';
+import { attempt, procFile } from './launch/tree.ts';
+
+const MOUNT_POINT_COLUMN = 4;
+
+/** The table writes a space, a tab, a line break and a backslash in octal. Each other character of `procFile` is one byte. */
+function decodedPath(written: string): string {
+  const bytes = written.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(Number.parseInt(octal, 8)));
+  return Buffer.from(bytes, 'latin1').toString();
+}
+
+/** A path at which something is mounted: the folder itself, or a file or folder in it. Only Linux tells. */
+export function mountPointIn(folder: string): string | undefined {
+  const real = attempt(() => realpathSync(folder));
+  if (real === undefined) return undefined;
+  const lines = procFile('self/mountinfo').split('\n');
+  const mountPoints = lines.map((line) => decodedPath(line.split(' ')[MOUNT_POINT_COLUMN] ?? ''));
+  return mountPoints.find((path) => path === real || path.startsWith(`${real}/`));
+}
+
+/** Removes a folder that a program under test could write to. If something is mounted in it, it stays, and that path is returned. */
+export function removeUnlessMounted(folder: string): string | undefined {
+  const mountPoint = mountPointIn(folder);
+  /** A process that was just killed may have written once more. */
+  if (mountPoint === undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  return mountPoint;
+}
