@@ -9,10 +9,14 @@ import { shownName } from '../files.ts';
 import { orThrow } from '../input-error.ts';
 import { notice } from '../notices.ts';
 import { HeapGuard } from './heap-guard.ts';
+import { withoutSecrets } from './recorded.ts';
 import { type ByteSource, streamInto } from './stream.ts';
 
 /** Reads no further than the first thing that is wrong. Only the heap limits how many composites are open. */
-export async function checkTrace(source: ByteSource, name: string, options: TraceCheckOptions): Promise<TraceResult> {
+export const checkTrace = (source: ByteSource, name: string, options: TraceCheckOptions): Promise<TraceResult> =>
+  withoutSecrets(() => resultOfTrace(source, name, options));
+
+async function resultOfTrace(source: ByteSource, name: string, options: TraceCheckOptions): Promise<TraceResult> {
   const check = new TraceCheck({ mostOpen: Number.POSITIVE_INFINITY, ...options });
   orThrow(name, await streamInto(source, (chunk) => check.write(chunk)));
   const result = orThrow(name, check.end(name));
@@ -24,7 +28,10 @@ export async function checkTrace(source: ByteSource, name: string, options: Trac
 const JOURNAL_SHARE = 0.5;
 const SAGAS_BETWEEN_CHECKS = 64;
 
-export async function recoveryOfFiles(question: RecoveryQuestion): Promise<Recovery> {
+export const recoveryOfFiles = (question: RecoveryQuestion): Promise<Recovery> =>
+  withoutSecrets(() => recoveryFrom(question));
+
+async function recoveryFrom(question: RecoveryQuestion): Promise<Recovery> {
   const names = question.files.map(shownName).join(', ');
   const heap = new HeapGuard(JOURNAL_SHARE);
   const journal = new Journal(question.workflows);

@@ -5,6 +5,7 @@ import { parsed } from '../../model/input.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { LogCheck } from '../../sims/party/log-check.ts';
 import { badInput, orThrow } from '../input-error.ts';
+import { withoutSecrets } from '../inputs/recorded.ts';
 import { streamInto } from '../inputs/stream.ts';
 import { type SystemOptions, systemGiven, testedRoleOf } from '../inputs/tested-role.ts';
 import { headerOf } from '../store/open-run.ts';
@@ -23,6 +24,18 @@ export async function checkPartyLog(log: TraceInput, options: PartyLogOptions): 
   refuseOverwriting(path, options);
   const system = systemGiven(options);
   const name = path ?? options.name ?? 'the log';
+  const result = await withoutSecrets(() => resultOfLog(log, name, system));
+  const plan = { role: PARTY.name, target: name, suite: PARTY.suite, level: 'MUST', system: system.name };
+  const files = [...(path === undefined ? [] : [path]), ...system.files];
+  const run = openRun(headerOf('conformance', files, plan, null, path === undefined ? 'unknown' : 'files'), options);
+  return finishTest(run, { result, schedules: [] }, options);
+}
+
+async function resultOfLog(
+  log: TraceInput,
+  name: string,
+  system: ReturnType<typeof systemGiven>,
+): Promise<ConformanceResult> {
   const check = new LogCheck(system.definition);
   const lines = new Lines({ line: (text) => check.read(text), bad: () => check.read(undefined) });
   const write = (chunk: Uint8Array) => {
@@ -35,9 +48,5 @@ export async function checkPartyLog(log: TraceInput, options: PartyLogOptions): 
   if (check.records === 0 && check.gap !== undefined)
     throw badInput(`${name} is no log of a party: ${check.gap}`, 'see "Logs" in docs/party-contract.md');
   const readFields = (role: string) => testedRoleOf(system, role).readFields();
-  const result = PARTY.resultOfLog(check, { name, system: system.name, readFields });
-  const plan = { role: PARTY.name, target: name, suite: PARTY.suite, level: 'MUST', system: system.name };
-  const files = [...(path === undefined ? [] : [path]), ...system.files];
-  const run = openRun(headerOf('conformance', files, plan, null, path === undefined ? 'unknown' : 'files'), options);
-  return finishTest(run, { result, schedules: [] }, options);
+  return PARTY.resultOfLog(check, { name, system: system.name, readFields });
 }
