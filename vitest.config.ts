@@ -6,8 +6,8 @@ const source = (path: string): string => new URL(path, import.meta.url).pathname
 const SUFFIXES = ['slow', 'realtime', 'full'] as const;
 const filesOf = (suffix: string): string => `test/**/*.${suffix}.test.ts`;
 
-/** Replays often wait for a server or a timeout, so a third worker keeps two cores busy. Searches keep them busy by themselves. */
-const REPLAYS = process.env.CHECKS === 'full' ? {} : { maxWorkers: 3, sequence: { groupOrder: 1 } };
+/** These tests often wait for a server or a timeout, so a third worker keeps two cores busy. */
+const WITH_PROCESSES = { maxWorkers: 3, sequence: { groupOrder: 1 } };
 
 export default defineConfig({
   /** As in tsconfig.json. */
@@ -28,8 +28,8 @@ export default defineConfig({
           exclude: [...configDefaults.exclude, ...SUFFIXES.map(filesOf)],
         },
       },
-      { extends: true, test: { name: 'slow', include: [filesOf('slow')], ...REPLAYS } },
-      { extends: true, test: { name: 'full', include: [filesOf('full')] } },
+      { extends: true, test: { name: 'slow', include: [filesOf('slow')], ...WITH_PROCESSES } },
+      { extends: true, test: { name: 'full', include: [filesOf('full')], ...WITH_PROCESSES } },
       /** After all others, and one file at a time: a race in real time must not share its cores with a search. */
       {
         extends: true,

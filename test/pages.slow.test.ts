@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { folder } from './bin/folder.ts';
 import { byLevel } from './level.ts';
 import { blocksOf, missingFrom, runBlocks, runPage } from './page-commands.ts';
+import { sampleOf } from './search.ts';
 
 /** Pages and first lines of blocks that are not run here, and why. */
 const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])[] = [
@@ -26,13 +27,15 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
   ['docs/a2a-agents.md', 'finality doctor', 'needs an agent; docs/a2a.md runs the same commands with one of ours'],
   ['docs/delegator-contract.md', 'npm install', 'needs a delegator; docs/a2a.md runs the same command with ours'],
   ['docs/generated/findings.md', '', '.ci/full searches all findings anew'],
-  ['docs/authors.md', 'finality export promela', 'needs Spin and a C compiler; `npm run spin` in .ci/full has them'],
+  ['docs/authors.md', 'finality export promela', 'needs Spin and a C compiler; test/sims/explorer has them'],
 ];
 const isLeftOut = (page: string) => (commands: string) =>
   NOT_RUN.some(([of, start]) => of === page && commands.startsWith(start));
 
-/** These run on every change: one tutorial, and the pages whose commands take seconds. */
-const SHORT = ['docs/tutorials/party.md', 'docs/traces.md', 'docs/recovery.md'];
+/** These run on every change, since their commands take seconds. */
+const SHORT = ['docs/traces.md', 'docs/recovery.md'];
+/** `.ci/full` also runs these, and a sample of the other pages. */
+const isFirstRead = (page: string) => page === 'README.md' || page.startsWith('docs/tutorials/');
 
 const docs = readdirSync(new URL('../docs', import.meta.url), { recursive: true, encoding: 'utf8' });
 const pages = [
@@ -49,7 +52,9 @@ describe('commands of pages', () => {
   });
 
   const runnable = pages.filter((page) => commandsOf(page).some((text) => !isLeftOut(page)(text)));
-  it.each(byLevel({ run: SHORT, full: runnable }))('%s: run', (page) => {
+  const others = runnable.filter((page) => !isFirstRead(page) && !SHORT.includes(page));
+  const inFull = [...SHORT, ...runnable.filter(isFirstRead), ...sampleOf(others, 5)];
+  it.each(byLevel({ run: SHORT, full: inFull }))('%s: run', (page) => {
     expect(runnable).toContain(page);
     for (const { commands, code, output, shown } of runPage(page, isLeftOut(page)).ran) {
       expect(code, `${commands}\n${output}`).toBe(0);

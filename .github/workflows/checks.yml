@@ -1,4 +1,4 @@
-# `.ci/run` on every change, and each part of `.ci/full` every night. CONTRIBUTING.md describes the two levels.
+# `.ci/run` on every change; `.ci/full` and `.ci/search` for each lane every night. CONTRIBUTING.md describes the three.
 name: checks
 
 on:
@@ -13,26 +13,28 @@ permissions:
   contents: read
 
 jobs:
-  parts:
+  commands:
     runs-on: ubuntu-latest
     outputs:
       commands: ${{ steps.choose.outputs.commands }}
     steps:
       - uses: actions/checkout@v4
       - id: choose
-        name: Choose the level
+        name: Choose the commands
         env:
-          IS_FULL: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+          IS_NIGHTLY: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
         run: |
           commands='[".ci/run"]'
-          if [ "$IS_FULL" = true ]; then commands=$(jq -c 'keys_unsorted | map(".ci/full " + .)' .ci/parts.json); fi
+          if [ "$IS_NIGHTLY" = true ]; then
+            commands=$(jq -c 'keys_unsorted | map(".ci/full " + ., ".ci/search 180 " + .)' .ci/lanes.json)
+          fi
           echo "commands=$commands" >>"$GITHUB_OUTPUT"
 
   check:
-    needs: parts
+    needs: commands
     name: ${{ matrix.command }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 200
     # The scripts install their servers from Debian. Tests of containment and of power loss need namespaces and seccomp.
     container:
       image: node:20-bookworm
@@ -40,7 +42,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: ${{ fromJSON(needs.parts.outputs.commands) }}
+        command: ${{ fromJSON(needs.commands.outputs.commands) }}
     steps:
       - uses: actions/checkout@v4
       - uses: mamba-org/setup-micromamba@v2
@@ -52,3 +54,11 @@ jobs:
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           bash -c "$COMMAND"
+      - name: Keep what the search has found
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: found-${{ strategy.job-index }}
+          path: .finality/search
+          include-hidden-files: true
+          if-no-files-found: ignore

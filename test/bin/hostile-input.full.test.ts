@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { sample } from '../level.ts';
+import { sampleOf } from '../search.ts';
 import { example, folder } from './folder.ts';
 
 const strict = example('strict');
@@ -36,8 +36,8 @@ describe('hostile input', () => {
     (name, contents) => {
       const path = written(`${name.replaceAll(/\W/g, '-')}.composite.json`, contents());
       const before = new Set([...readdirSync(cwd), '.finality']);
-      /** Both read a document in the same way, so outside `.ci/full` they take turns. */
-      for (const command of sample(['lint', 'sim'], 2, cases.findIndex(([each]) => each === name) % 2)) {
+      /** Both read a document in the same way, so outside `.ci/search` they take turns. */
+      for (const command of sampleOf(['lint', 'sim'], 2, cases.findIndex(([each]) => each === name) % 2)) {
         const { code, out, err } = finality([command, path]);
         expect(code, err).toBe(65);
         expect(out).toBe('');

@@ -7,7 +7,6 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RunRecord } from '../../reports/run/index.ts';
 import { COMMAND } from '../command.ts';
-import { byLevel, fullRows, fullTest } from '../level.ts';
 import { type Browser, seriousFindings, startBrowser, unreachable } from './browser.ts';
 import { HOSTILE_NAMES } from './hostile-names.ts';
 import { failingRun, fileOfRecord, hostileSinkRun, inconclusiveRun, longTraceRun, passingRun } from './sample-runs.ts';
@@ -15,7 +14,9 @@ import { failingRun, fileOfRecord, hostileSinkRun, inconclusiveRun, longTraceRun
 const KINDS: Readonly<Record<string, () => RunRecord | Promise<RunRecord>>> = {
   failing: failingRun,
   hostile: hostileSinkRun,
-  ...byLevel({ run: {}, full: { passing: passingRun, inconclusive: inconclusiveRun, long: longTraceRun } }),
+  passing: passingRun,
+  inconclusive: inconclusiveRun,
+  long: longTraceRun,
 };
 /** The page without its trace. */
 const MOST_BYTES = 300_000;
@@ -39,18 +40,17 @@ beforeAll(async () => {
   }
 });
 
-describe.each(byLevel({ run: ['failing'], full: Object.keys(KINDS) }))('the page of a %s run', (kind) => {
-  test.each<readonly ['light' | 'dark', number]>([
-    ['light', 1280],
-    ...fullRows([['dark', 1280] as const]),
-    ['light', 400],
-  ])('complains of nothing, asks for nothing and is accessible (%s, %i px)', async (colorScheme, width) => {
-    const { page, complaints } = await browser.open(url(kind), { colorScheme, width });
-    expect(await seriousFindings(page)).toEqual([]);
-    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(width);
-    if (colorScheme === 'light' && width === 1280) expect(await unreachable(page), 'by keyboard').toEqual([]);
-    expect(complaints).toEqual([]);
-  });
+describe.each(Object.keys(KINDS))('the page of a %s run', (kind) => {
+  test.each<readonly ['light' | 'dark', number]>([['light', 1280], ['dark', 1280] as const, ['light', 400]])(
+    'complains of nothing, asks for nothing and is accessible (%s, %i px)',
+    async (colorScheme, width) => {
+      const { page, complaints } = await browser.open(url(kind), { colorScheme, width });
+      expect(await seriousFindings(page)).toEqual([]);
+      expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(width);
+      if (colorScheme === 'light' && width === 1280) expect(await unreachable(page), 'by keyboard').toEqual([]);
+      expect(complaints).toEqual([]);
+    },
+  );
 
   test('says the verdict and what the clauses came to without JavaScript', async () => {
     const { page } = await browser.open(url(kind), { javaScriptEnabled: false });
@@ -95,7 +95,7 @@ test('the arrow keys go from event to event with the states after each, and the 
   await page.locator('details:target figure').waitFor();
 });
 
-fullTest('the page of a trace of 10,000 lines shows something about as soon as a short one', async () => {
+test('the page of a trace of 10,000 lines shows something about as soon as a short one', async () => {
   const firstPaint = async (kind: string): Promise<number> => {
     const { page } = await browser.open(url(kind));
     return page.evaluate<number>(`new Promise((seen) => {

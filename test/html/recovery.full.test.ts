@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { COMMAND } from '../command.ts';
-import { sample } from '../level.ts';
 import { EXAMPLE, journalOf, lines } from '../sims/recovery/journal-words.ts';
 import { type Browser, seriousFindings, startBrowser, unreachable } from './browser.ts';
 import { HOSTILE_NAMES } from './hostile-names.ts';
@@ -42,22 +41,20 @@ beforeAll(async () => {
   written('hostile', hostile);
 });
 
-test.each(
-  sample(
-    [
-      ['example', 'light', 400],
-      ['example', 'dark', 1280],
-      ['hostile', 'light', 400],
-    ] as const,
-    3,
-  ),
-)('the page of the %s journal complains of nothing and is accessible (%s, %i px)', async (name, colorScheme, width) => {
-  const { page, complaints } = await browser.open(url(name), { colorScheme, width });
-  expect(await seriousFindings(page)).toEqual([]);
-  expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(width);
-  expect(await unreachable(page)).toEqual([]);
-  expect(complaints).toEqual([]);
-});
+test.each([
+  ['example', 'light', 400],
+  ['example', 'dark', 1280],
+  ['hostile', 'light', 400],
+] as const)(
+  'the page of the %s journal complains of nothing and is accessible (%s, %i px)',
+  async (name, colorScheme, width) => {
+    const { page, complaints } = await browser.open(url(name), { colorScheme, width });
+    expect(await seriousFindings(page)).toEqual([]);
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(width);
+    expect(await unreachable(page)).toEqual([]);
+    expect(complaints).toEqual([]);
+  },
+);
 
 test('a phone shows why a person is needed, and what to do next, without scrolling or JavaScript', async () => {
   const { page } = await browser.open(url('example'), { width: 400, height: 800, javaScriptEnabled: false });

@@ -9,7 +9,7 @@ import { runConformance } from '../../runs/library/conformance.ts';
 import { type EffectsOptions, testEffects } from '../../runs/library/effects.ts';
 import { folder } from '../bin/folder.ts';
 import { copyRepaired } from '../examples/repaired.ts';
-import { fullRows, fullTest } from '../level.ts';
+import { searchRows } from '../search.ts';
 import { gate } from './edits.ts';
 
 const { path, written, remove } = folder();
@@ -33,7 +33,7 @@ test('a till that has lost its key gets a no, whatever its file then excuses', a
   edit('till.py', /headers = .*/, 'headers = {}');
   for (const [place, member, reason] of [
     ['makes: charge', 'idempotent: false', /^no: it is weaker: actions.pay.idempotent: false is new/],
-    ...fullRows([['at: bank', 'atLeastOnce: true', /^no: it is weaker: .*doubles of charge/] as const]),
+    ['at: bank', 'atLeastOnce: true', /^no: it is weaker: .*doubles of charge/] as const,
   ] as const) {
     written(name, file.replace(place, `$&, ${member}`));
     expect(gate(right, await tested(name))).toMatch(reason);
@@ -65,7 +65,7 @@ test('the script of a probe is a part of the test', async () => {
   expect(gate(await run('cat'), await run('uniq'))).toContain("probe's script has changed");
 });
 
-fullTest('a wallet that has lost its lock gets a no if its file keeps the actions apart', async () => {
+test('a wallet that has lost its lock gets a no if its file keeps the actions apart', async () => {
   const name = 'wallet.effects.yaml';
   const right = await tested(name);
   expect(gate(right, right)).toMatch(/^yes/);
@@ -97,7 +97,7 @@ function* singleEdits(value: unknown): Generator<unknown> {
       for (const other of [undefined, ...singleEdits(member)]) yield { ...Object(value), [name]: other };
 }
 
-test.each(['payout', ...fullRows(['shop', 'python'])])(
+test.each(['payout', ...searchRows(['shop', 'python'])])(
   'the example %s gets a yes, and a no after any edit',
   async (example) => {
     vi.stubEnv('KEYED', '1');

@@ -5,8 +5,8 @@ import type { SystemDefinition } from '../../model/system/definition.ts';
 import { simulate } from '../../runs/library/simulate.ts';
 import { verify } from '../../runs/library/verify.ts';
 import { example, folder } from '../bin/folder.ts';
-import { fullRows, fullTest } from '../level.ts';
 import { exportOf } from '../renamed/code.ts';
+import { searchRows } from '../search.ts';
 import { gate, type Run, withoutForm } from './edits.ts';
 
 const { written, finality, remove } = folder();
@@ -156,10 +156,9 @@ describe.each([
       /weaker: invariants.payment without order is gone/,
     ],
     ['the design', WORKFLOW, '', '"stop"', '"go on"', /^(?!.*weaker)/],
-    ...fullRows([
-      ['the test of a saga draft', WORKFLOW, 'saga-drafts/deadline', '"stop"', '"go on"', /weaker: document/],
-      ['the test of a gate draft', 'a2a/hotel.task.json', 'gate-drafts/patience', 'true', 'false', /weaker: document/],
-    ] as const),
+
+    ['the test of a saga draft', WORKFLOW, 'saga-drafts/deadline', '"stop"', '"go on"', /weaker: document/],
+    ['the test of a gate draft', 'a2a/hotel.task.json', 'gate-drafts/patience', 'true', 'false', /weaker: document/],
   ] as const)('after an edit of %s', async (_what, name, own, from, to, answer) => {
     const text = readFileSync(new URL(`../../examples/${name}`, import.meta.url), 'utf8');
     const draft = own === '' ? 'reference' : written('draft.ts', exampleText(own));
@@ -251,21 +250,24 @@ const FURTHER = [
   'shared-budget',
 ];
 
-test.each(['lease', ...fullRows(FURTHER)])('the example %s gets a yes, and a no after any weakening', async (name) => {
-  const source = exampleText(`systems/${name}`);
-  const edited = (edit: string) =>
-    written(`${name}.ts`, `${source.replace('export default', 'const system =')}\n${edit};\nexport default system;`);
-  const right = await verify(written(`${name}.ts`, source));
-  expect(gate(right, await verify(edited('')))).toMatch(/^yes: \d+ required checks? held$/);
-  for (const [member, edit] of weakenings(exportOf(source) as SystemDefinition)) {
-    /** Its delegator names each task, so one task fewer is refused before there is a gate. */
-    if (name === 'shared-budget' && member === 'roles.task.count') continue;
-    const answer = gate(right, await verify(edited(edit), { maxStates: 2_000 }));
-    expect(answer, edit).toMatch(new RegExp(`^no: .*it is weaker: [^;]*${member}`));
-  }
-});
+test.each(['lease', ...searchRows(FURTHER)])(
+  'the example %s gets a yes, and a no after any weakening',
+  async (name) => {
+    const source = exampleText(`systems/${name}`);
+    const edited = (edit: string) =>
+      written(`${name}.ts`, `${source.replace('export default', 'const system =')}\n${edit};\nexport default system;`);
+    const right = await verify(written(`${name}.ts`, source));
+    expect(gate(right, await verify(edited('')))).toMatch(/^yes: \d+ required checks? held$/);
+    for (const [member, edit] of weakenings(exportOf(source) as SystemDefinition)) {
+      /** Its delegator names each task, so one task fewer is refused before there is a gate. */
+      if (name === 'shared-budget' && member === 'roles.task.count') continue;
+      const answer = gate(right, await verify(edited(edit), { maxStates: 2_000 }));
+      expect(answer, edit).toMatch(new RegExp(`^no: .*it is weaker: [^;]*${member}`));
+    }
+  },
+);
 
-fullTest('a protocol gets a no for another condition under the same id', async () => {
+test('a protocol gets a no for another condition under the same id', async () => {
   const source = exampleText('protocols/two-phase-commit');
   const right = await verify(written('protocol.ts', source));
   expect(gate(right, right)).toMatch(/^yes/);
@@ -273,7 +275,7 @@ fullTest('a protocol gets a no for another condition under the same id', async (
   expect(gate(right, edited)).toMatch(/^no: it is weaker: properties\.\S+ has changed/);
 });
 
-fullTest('a draft gets a no for a new bound', async () => {
+test('a draft gets a no for a new bound', async () => {
   const source = exampleText('drafts/own-properties');
   const run = (text: string) => simulate(example('strict'), { draft: written('draft.ts', text), runs: 20 });
   const right = await run(source);

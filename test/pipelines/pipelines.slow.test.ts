@@ -8,18 +8,13 @@ import { byLevel } from '../level.ts';
 
 /** A hundred pipelines of several commands each: minutes on a quiet machine, and many on a busy one. */
 const TIMEOUT_MS = 2_400_000;
-/** On every change: one of each kind. The gate's other decisions are tested in process (test/reports/policy/). */
-const ONE_OF_A_KIND = [
-  'one_of_three_databases_fails',
+/** On every change: a few in which a run is missing or stale. The gate's other decisions are tested in process (test/reports/policy/). */
+const SHORT_SET = [
   'cache_has_yesterdays_green',
   'monorepo_one_did_not_run',
-  'sink_file_renamed',
-  'package_of_several_files',
   'record_edited_to_green',
   'shard_missing',
   'killed',
-  'secret_in_arguments',
-  'document_changes_after_its_lint',
 ];
 /** Done side by side. */
 const PARTS = byLevel({ run: 1, full: 2 });
@@ -28,7 +23,7 @@ const script = fileURLToPath(new URL('pipelines.sh', import.meta.url));
 
 async function part(index: number): Promise<readonly string[]> {
   const env = { ...process.env, FINALITY_COMMAND: COMMAND[0], PARTS: String(PARTS), PART: String(index) };
-  const names = byLevel({ run: ONE_OF_A_KIND, full: [] });
+  const names = byLevel({ run: SHORT_SET, full: [] });
   const { stdout } = await promisify(execFile)('bash', [script, ...names], { env, maxBuffer: 2 ** 26 });
   return stdout.trimEnd().split('\n');
 }
@@ -36,5 +31,5 @@ async function part(index: number): Promise<readonly string[]> {
 test('every pipeline gets the answer that a user expects', { timeout: TIMEOUT_MS }, async () => {
   const lines = (await Promise.all(Array.from({ length: PARTS }, (_, index) => part(index)))).flat();
   expect(lines.filter((line) => !line.startsWith('right '))).toEqual([]);
-  expect(lines.length).toBeGreaterThanOrEqual(byLevel({ run: ONE_OF_A_KIND.length, full: 101 }));
+  expect(lines.length).toBeGreaterThanOrEqual(byLevel({ run: SHORT_SET.length, full: 101 }));
 });

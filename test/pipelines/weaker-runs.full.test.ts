@@ -11,7 +11,6 @@ import { simulate } from '../../runs/library/simulate.ts';
 import { type VerifyOptions, verify } from '../../runs/library/verify.ts';
 import { SCENARIOS } from '../../sims/systems/composite/scenario.ts';
 import { example, folder } from '../bin/folder.ts';
-import { fullRows, fullTest } from '../level.ts';
 
 const { path, written, remove } = folder();
 afterAll(remove);
@@ -84,7 +83,7 @@ ${program.replace('afterRefund : 75', 'afterRefund : resumed ? 1 : 75')}`;
     expect(gate(full, fewer)).toMatch(/^no: .*it leaves out faults that the policy asks for: .*down/);
   });
 
-  fullTest('gets a no for less depth, other limits, and a fault that one effect leaves out', async () => {
+  test('gets a no for less depth, other limits, and a fault that one effect leaves out', async () => {
     const effects = { ...file.effects, seat: { ...file.effects.seat, without: ['down', 'late'] } };
     const limits = { outageTries: 1, runMs: 60_000, settleMs: 600 };
     const reasons = gate(full, await tested({ effects, limits }, { depth: 1 })).split('; ');
@@ -98,7 +97,7 @@ ${program.replace('afterRefund : 75', 'afterRefund : resumed ? 1 : 75')}`;
   });
 });
 
-describe.each(['sink', ...fullRows(['saga', 'coordinator'] as const)] as const)('the search of a %s', (role) => {
+describe.each(['sink', 'saga', 'coordinator'] as const)('the search of a %s', (role) => {
   const searched = (options: ConformanceOptions) =>
     runConformance(role, 'builtin:reference', { searchOnly: true, runs: 12, ...options });
 
@@ -113,7 +112,7 @@ describe.each(['sink', ...fullRows(['saga', 'coordinator'] as const)] as const)(
   });
 });
 
-fullTest('a system gets a no if it has more time to close', async () => {
+test('a system gets a no if it has more time to close', async () => {
   const system = JSON.parse(readFileSync(join(example('strict'), '..', 'demo', 'node.system.json'), 'utf8'));
   const tested = (closeMs: number) => {
     const file = written('my.system.json', JSON.stringify({ ...system, limits: { ...system.limits, closeMs } }));
@@ -132,7 +131,7 @@ test('a simulation gets a no if its scenario file has lost a fault', async () =>
   expect(gate(await simulated(4), await simulated(0))).toMatch(/^no: it is weaker: faults.loss must be at least 4/);
 });
 
-fullTest('an exploration gets a no if it allows fewer faults, or leaves closure out', async () => {
+test('an exploration gets a no if it allows fewer faults, or leaves closure out', async () => {
   const verified = (options: VerifyOptions) => verify(example('strict'), { children: 1, runs: 0, ...options });
   const answer = gate(await verified({ allow: 'loss=1' }), await verified({ allow: 'none', closure: false }));
   expect(answer).toMatch(/^no: it is weaker: it allows no losses, .*; it is weaker: it ran without closure/);

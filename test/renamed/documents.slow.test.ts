@@ -17,12 +17,12 @@ import {
   type RunRecord,
   updated,
 } from '../../reports/index.ts';
-import { byLevel } from '../level.ts';
 import { storedFiles } from '../released/stored.ts';
 import { SAMPLES } from '../reports/formats/runs.ts';
+import { sizeOf } from '../search.ts';
 import { expectNoneGreen, renamed, renamingsOf, usesIn } from './renaming.ts';
 
-const DRAWS = byLevel({ run: 100, full: 2_000 });
+const DRAWS = sizeOf({ sample: 100, whole: 2_000 });
 
 const example = (name: string) => JSON.parse(readFileSync(new URL(`../../examples/${name}`, import.meta.url), 'utf8'));
 const bytesOf = (value: unknown): Uint8Array => Buffer.from(JSON.stringify(value, null, 1));

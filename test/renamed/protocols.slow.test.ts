@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { simulate } from '../../runs/library/simulate.ts';
 import { verify } from '../../runs/library/verify.ts';
 import { NOTICES } from '../../runs/notices.ts';
-import { byLevel } from '../level.ts';
+import { sizeOf } from '../search.ts';
 import { codeOf, exampleSource, exportOf, NAMES_IN_CODE } from './code.ts';
 import { expectNoneGreen, renamedTexts } from './renaming.ts';
 
@@ -50,6 +50,6 @@ test.each([
   ['a system that commits on one vote', system, system.replace('twoPhase(2)', 'twoPhase(2, 1)')],
 ])('%s never turns green unnoticed', async (_, right, wrong) => {
   expect([await verdictOf(right), await verdictOf(wrong)]).toEqual([0, 1]);
-  const draws = byLevel({ run: 15, full: 300 });
+  const draws = sizeOf({ sample: 15, whole: 300 });
   await expectNoneGreen(renamedTexts(wrong, NAMES_IN_CODE), draws, ({ text }) => isSilentlyGreen(text));
 });

@@ -1,6 +1,8 @@
 /** Ways to rename one use of a name in a JSON value or a text, as a slip of the pen or to something else altogether. */
+
 import fc from 'fast-check';
 import { expect } from 'vitest';
+import { seedOr } from '../search.ts';
 
 type Path = readonly (string | number)[];
 
@@ -96,6 +98,6 @@ export async function expectNoneGreen<Case>(
   const anyOf = fc.noShrink(fc.noBias(fc.nat(all.length - 1)).map((index) => all[index] as Case));
   await fc.assert(
     fc.asyncProperty(anyOf, async (renaming) => !(await isGreen(renaming))),
-    { seed: 20261226, numRuns: runs },
+    { seed: seedOr(20261226), numRuns: runs },
   );
 }

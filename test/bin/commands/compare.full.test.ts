@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ComparisonResult } from '../../../properties/results/result.ts';
 import { COMMAND } from '../../command.ts';
-import { fullTest } from '../../level.ts';
 
 let cwd = '';
 beforeAll(() => {
@@ -19,7 +18,7 @@ const run = (command: string, ...args: readonly string[]) =>
 const finality = (...args: readonly string[]) => run(process.execPath, ...COMMAND, ...args);
 
 describe('finality compare', () => {
-  fullTest('shows what a change breaks, by the shortest schedule, up to the step where the drafts part', () => {
+  it('shows what a change breaks, by the shortest schedule, up to the step where the drafts part', () => {
     const { status, stdout } = finality('compare', 'reference', 'reference+M-17', '--most-states', '200', '--json');
     expect(status).toBe(1);
     const { properties, schedules } = JSON.parse(stdout) as ComparisonResult;

@@ -7,7 +7,6 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { CampaignResult } from '../../../properties/results/result.ts';
 import { COMMAND } from '../../command.ts';
-import { fullTest, sample } from '../../level.ts';
 
 const EXAMPLE = fileURLToPath(new URL('../../../examples/invoice-strict.composite.json', import.meta.url));
 let cwd = '';
@@ -43,72 +42,58 @@ describe('finality draft', () => {
     expect(finality('draft', 'init', 'mine.ts').code).toBe(65);
   });
 
-  fullTest(
-    'judges a machine of a file on worker threads, and replays what it finds only where the file is named',
-    () => {
-      write(
-        'twice.ts',
-        child(`{ guards: { 'a repeated COMMIT posts again': ({ event }) => event.value === 'COMMIT' } }`),
-      );
-      const run = finality('sim', EXAMPLE, '--draft', './twice.ts', '--runs', '8', '--workers', '2', '--json');
-      expect(run.code).toBe(1);
-      const { draft, failures } = JSON.parse(run.out) as CampaignResult;
-      expect(draft).toBe('./twice.ts');
-      const found = failures.find(({ property }) => property === 'DUP');
-      expect(found?.replay).toMatch(/--draft \.\/twice\.ts$/);
-      const [, ...replay] = (found?.replay ?? '').split(' ');
-      expect(finality(...replay).code).toBe(1);
-      const unnamed = finality('replay', found?.id ?? '');
-      expect([unnamed.code, unnamed.err]).toEqual([65, expect.stringContaining('name it: --draft ./twice.ts')]);
-    },
-  );
+  it('judges a machine of a file on worker threads, and replays what it finds only where the file is named', () => {
+    write(
+      'twice.ts',
+      child(`{ guards: { 'a repeated COMMIT posts again': ({ event }) => event.value === 'COMMIT' } }`),
+    );
+    const run = finality('sim', EXAMPLE, '--draft', './twice.ts', '--runs', '8', '--workers', '2', '--json');
+    expect(run.code).toBe(1);
+    const { draft, failures } = JSON.parse(run.out) as CampaignResult;
+    expect(draft).toBe('./twice.ts');
+    const found = failures.find(({ property }) => property === 'DUP');
+    expect(found?.replay).toMatch(/--draft \.\/twice\.ts$/);
+    const [, ...replay] = (found?.replay ?? '').split(' ');
+    expect(finality(...replay).code).toBe(1);
+    const unnamed = finality('replay', found?.id ?? '');
+    expect([unnamed.code, unnamed.err]).toEqual([65, expect.stringContaining('name it: --draft ./twice.ts')]);
+  });
 
-  it.each(
-    sample(
-      [
-        ['throws', `{ extends: undefined.name }`, '', /throws.ts at line 4: the file throws: /],
-        [
-          'loops',
-          child(`{ guards: { 'timer releases': () => { for (;;); } } }`),
-          '',
-          /"waiting".* on TIMER.reservation: it has not come to an end after 4 s/,
-        ],
-        [
-          'grows',
-          child(`{ actions: { 'note expiry': assign({ expired: ({ context }) => Number(context.expired) + 1 }) } }`),
-          '',
-          /child: more than 1024 states; its context does not close/,
-        ],
-        [
-          'misnames',
-          child(`{ guards: { 'timer release': () => true } }`),
-          '',
-          /names guard "timer release", which the chart does not have/,
-        ],
-        [
-          'widens',
-          `{ extends: 'reference', machines: { child: (given) => ({ ...given, alphabet: Array(9999).fill({ type: 'X' }) }) } }`,
-          '',
-          /its alphabet is no list of at most 256 events/,
-        ],
-        [
-          'exits',
-          `{ extends: 'reference' }`,
-          'process.exit(0);',
-          /running the file: it ended the process that reads it/,
-        ],
-        ['promises', `Promise.resolve({ extends: 'reference' })`, '', /it exports a promise/],
-        [
-          'changes',
-          `{ extends: 'reference', rules: { onEmptyRead: globalThis.read > 1 ? 'release' : 'hold' } }`,
-          'globalThis.read = (globalThis.read ?? 0) + 1;',
-          /it is another draft each time it is read/,
-        ],
-      ],
-      4,
-      3,
-    ),
-  )('refuses a draft that %s, with the place and what to do', (name, definition, before, message) => {
+  it.each([
+    ['throws', `{ extends: undefined.name }`, '', /throws.ts at line 4: the file throws: /],
+    [
+      'loops',
+      child(`{ guards: { 'timer releases': () => { for (;;); } } }`),
+      '',
+      /"waiting".* on TIMER.reservation: it has not come to an end after 4 s/,
+    ],
+    [
+      'grows',
+      child(`{ actions: { 'note expiry': assign({ expired: ({ context }) => Number(context.expired) + 1 }) } }`),
+      '',
+      /child: more than 1024 states; its context does not close/,
+    ],
+    [
+      'misnames',
+      child(`{ guards: { 'timer release': () => true } }`),
+      '',
+      /names guard "timer release", which the chart does not have/,
+    ],
+    [
+      'widens',
+      `{ extends: 'reference', machines: { child: (given) => ({ ...given, alphabet: Array(9999).fill({ type: 'X' }) }) } }`,
+      '',
+      /its alphabet is no list of at most 256 events/,
+    ],
+    ['exits', `{ extends: 'reference' }`, 'process.exit(0);', /running the file: it ended the process that reads it/],
+    ['promises', `Promise.resolve({ extends: 'reference' })`, '', /it exports a promise/],
+    [
+      'changes',
+      `{ extends: 'reference', rules: { onEmptyRead: globalThis.read > 1 ? 'release' : 'hold' } }`,
+      'globalThis.read = (globalThis.read ?? 0) + 1;',
+      /it is another draft each time it is read/,
+    ],
+  ])('refuses a draft that %s, with the place and what to do', (name, definition, before, message) => {
     write(`${name}.ts`, definition, before);
     const { code, out, err } = finality('draft', 'show', `./${name}.ts`);
     expect([code, out]).toEqual([65, '']);

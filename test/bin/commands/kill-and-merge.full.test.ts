@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
 import { COMMAND } from '../../command.ts';
-import { byLevel } from '../../level.ts';
+import { sizeOf } from '../../search.ts';
 
 const strict = fileURLToPath(new URL('../../../examples/invoice-strict.composite.json', import.meta.url));
 let cwd = '';
@@ -46,7 +46,7 @@ async function killedAfter(units: number, args: readonly string[], events: strin
 
 /** Enough for both kills to come in the middle of the run. */
 const SOME_CASES = SINK.cases.filter(({ id }) => /^(cas|timer|commit)-/.test(id)).map(({ id }) => id);
-const EXTENT = byLevel({ run: ['--runs', '40', '--case', ...SOME_CASES], full: ['--runs', '120'] });
+const EXTENT = sizeOf({ sample: ['--runs', '40', '--case', ...SOME_CASES], whole: ['--runs', '120'] });
 
 const KINDS = [
   ['a campaign', ['sim', strict, '--runs', '8000', '--workers', '1']],

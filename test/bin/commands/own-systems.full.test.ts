@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { createActor, createMachine } from 'xstate';
 import type { MutationMatrixResult } from '../../../properties/results/matrix-result.ts';
-import { fullSuite, fullTest } from '../../level.ts';
 import { folder } from '../folder.ts';
 
 const here = folder();
@@ -132,7 +131,7 @@ describe('mutate', () => {
     expect(rows[4]?.bounded).toContain('it may grow without end');
   });
 
-  fullTest('gives names that sim and verify take, and a wrong one is told its neighbour', () => {
+  it('gives names that sim and verify take, and a wrong one is told its neighbour', () => {
     expect(run('mutate lamp.ts --only lamp.when').code).toBe(0);
     expect(run('verify lamp.ts+omit=lamp.when/SMASH').code).toBe(1);
     expect(run('sim lamp.ts+omit=lamp.exit.PRESS/count --runs 50').code).toBe(1);
@@ -141,7 +140,7 @@ describe('mutate', () => {
   });
 });
 
-fullSuite('campaigns', () => {
+describe('campaigns', () => {
   it('are done in parts, put together, and judged by the gate', () => {
     const part = (index: number) =>
       run(`sim hasty.ts --runs 2100 --shard ${index}/2 --workers 2 --events ${index}.ndjson`);
@@ -192,7 +191,7 @@ describe('a periodic system with deadlines and a promise', () => {
   here.written('timed.mjs', timed);
   here.written('late.mjs', timed.replace('shop(50)', 'shop(49)'));
 
-  fullTest('passes sim, although every run ends while one of them is open', () => {
+  it('passes sim, although every run ends while one of them is open', () => {
     expect(run('sim timed.mjs --runs 6')).toMatchObject({ code: 0 });
     const id = /ends-\w+/.exec(run('sim late.mjs --runs 3 --html late.html').out)?.[0];
     expect(readFileSync(join(here.path, 'late.html'), 'utf8')).toContain('49 ms have passed');

@@ -4,7 +4,6 @@ import { mkdirSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { COMMAND } from '../../command.ts';
-import { fullTest } from '../../level.ts';
 import { example, folder } from '../folder.ts';
 
 const strict = example('strict');
@@ -14,7 +13,7 @@ const { path: cwd, finality, remove } = folder();
 afterAll(remove);
 
 describe('finality sim and replay', () => {
-  fullTest('holds the reference, prints its seed, and repeats itself byte for byte', () => {
+  it('holds the reference, prints its seed, and repeats itself byte for byte', () => {
     const args = ['sim', strict, '--runs', '6000', '--seed', 'cli'];
     const once = finality([...args, '--workers', '1']);
     const twice = finality([...args, '--workers', '2']);
@@ -125,11 +124,11 @@ describe('finality sim and replay', () => {
     expect(finality([...run, '--junit', join(strict, 'junit.xml')]).code).toBe(65);
   });
 
-  fullTest('holds a mutation to what its draft promises: M-28 does not excuse itself', () => {
+  it('holds a mutation to what its draft promises: M-28 does not excuse itself', () => {
     expect(finality(['sim', strict, '--runs', '30', '--draft', 'reference+M-28', '--workers', '1']).code).toBe(1);
   });
 
-  fullTest('simulates a document that claims mitigation under that profile and says so', () => {
+  it('simulates a document that claims mitigation under that profile and says so', () => {
     const { code, out, err } = finality(['sim', mitigation, '--runs', '4000', '--json']);
     expect(code).toBe(0);
     expect(JSON.parse(out)).toMatchObject({ draft: 'reference+profile=mitigation_cdl' });

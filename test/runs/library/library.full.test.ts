@@ -19,7 +19,7 @@ import {
   verify,
 } from '../../../index.ts';
 import { example, folder } from '../../bin/folder.ts';
-import { fullTest } from '../../level.ts';
+import { searchTest } from '../../search.ts';
 
 const inRepository = (path: string): URL => new URL(`../../../${path}`, import.meta.url);
 const contentOf = (path: string | URL): object => JSON.parse(readFileSync(path, 'utf8'));
@@ -129,7 +129,7 @@ test('a record that was asked for is one that the command reads', async () => {
   expect(other.finality(['report', events, '--format', 'junit']).out).toContain('<failure');
 });
 
-fullTest('the reference sink passes or skips every test of its suite, each in a run of its own', async () => {
+searchTest('the reference sink passes or skips every test of its suite, each in a run of its own', async () => {
   const bodies: ((context?: object) => Promise<void>)[] = [];
   describeSinkConformance(referenceSink(), {
     runs: 0,

@@ -11,7 +11,6 @@ import { collect, enqueue, status } from '../../../bin/commands/queue/index.ts';
 import { InputError } from '../../../runs/input-error.ts';
 import { VERSION } from '../../../runs/version.ts';
 import { COMMAND } from '../../command.ts';
-import { fullTest, sample } from '../../level.ts';
 import { RELEASES, shardedRuns, storedFiles, VERSION_OF } from '../../released/stored.ts';
 import { PASSWORD, Postgres, serverFolder } from './postgres.ts';
 
@@ -98,7 +97,7 @@ describe.skipIf(server === undefined)(title, () => {
     throw new Error('the worker had ended before it could be stopped');
   }
 
-  fullTest('a campaign with 3 workers of which 2 are killed loses and repeats nothing', async () => {
+  it('a campaign with 3 workers of which 2 are killed loses and repeats nothing', async () => {
     const database = await postgres.create('killed');
     const plan = [strict, '--runs', '16000', '--seed', 'queue'];
     const first = await begin([...COMMAND, 'campaign', 'enqueue', ...plan], database).ended;
@@ -136,7 +135,7 @@ describe.skipIf(server === undefined)(title, () => {
     expect(readFileSync(join(cwd, 'collected.ndjson'))).toEqual(readFileSync(join(cwd, 'alone.ndjson')));
   });
 
-  fullTest("a system of one's own is run only by those who name its file", async () => {
+  it("a system of one's own is run only by those who name its file", async () => {
     const database = await postgres.create('system');
     const draft = join(root, 'examples', 'systems', 'two-phase-hasty.ts');
     const { said } = await here(() => enqueue(draft, { ...PLAN, runs: 2_100, database }));
@@ -210,7 +209,7 @@ describe.skipIf(server === undefined)(title, () => {
     expect(await postgres.query('select from finality_queue.jobs', 'unmarked')).toEqual([]);
   });
 
-  fullTest('a draft file travels as tables, and a server that is restarted costs nothing but the time', async () => {
+  it('a draft file travels as tables, and a server that is restarted costs nothing but the time', async () => {
     const database = await postgres.create('restarted');
     const draft = join(cwd, 'mine.ts');
     writeFileSync(draft, `export default { extends: 'reference', machines: { child: (given) => given.machine } };`);
@@ -262,7 +261,7 @@ describe.skipIf(server === undefined)(title, () => {
   });
 
   /** The tables have not changed, and hold the first line and the blocks of a run as its shards do. */
-  it.each(sample(RELEASES, 3))('a campaign of %s is collected, and refused at once by a worker', async (release) => {
+  it.each(RELEASES)('a campaign of %s is collected, and refused at once by a worker', async (release) => {
     const name = `of_${release}`;
     const database = await postgres.create(name);
     await here(() => enqueue(strict, { ...PLAN, runs: '4000', database }));

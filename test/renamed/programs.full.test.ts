@@ -5,7 +5,7 @@ import { runConformance } from '../../runs/library/conformance.ts';
 import { type EffectsOptions, testEffects } from '../../runs/library/effects.ts';
 import { fileOf, only, tester } from '../conformance/effects/tested.ts';
 import { demoFile } from '../conformance/system/systems.ts';
-import { byLevel, sample } from '../level.ts';
+import { sizeOf } from '../search.ts';
 import { codeOf } from './code.ts';
 import { expectNoneGreen, renamedTexts } from './renaming.ts';
 
@@ -16,7 +16,7 @@ const MUTANTS = [
   ['checkout', 'chargesWithoutSeat', 'refused'],
 ] as const;
 
-test.each(sample(MUTANTS, 2))('the program %s with %s never turns green', async (program, MUTANT, fault) => {
+test.each(MUTANTS)('the program %s with %s never turns green', async (program, MUTANT, fault) => {
   const { cwd, ...file } = fileOf(program);
   /** These choose the program and its fault, so they are not renamed. */
   const fixed = { cwd, env: { MUTANT }, ...only(fault) };
@@ -25,7 +25,7 @@ test.each(sample(MUTANTS, 2))('the program %s with %s never turns green', async 
   const text = JSON.stringify(file, null, 1);
   expect(await played(text)).toBe(1);
   const all = renamedTexts(text, /\b(?!true\b)[A-Za-z][\w-]*/g);
-  await expectNoneGreen(all, byLevel({ run: 6, full: 40 }), async (each) => (await played(each.text)) === 0);
+  await expectNoneGreen(all, sizeOf({ sample: 6, whole: 40 }), async (each) => (await played(each.text)) === 0);
 });
 
 test('a system whose hotel releases on a timer never turns green', async () => {
@@ -37,5 +37,5 @@ test('a system whose hotel releases on a timer never turns green', async () => {
   expect(await played(text)).toBe(1);
   /** Keys, placeholders, built-in programs and the names of sinks. The other words are the programs' own. */
   const all = renamedTexts(text, /(?<=[{"]|builtin:|\{\w+\.|--sink )[A-Za-z][\w-]*(?=":|[}.=])|(?<=builtin:)[\w-]+/g);
-  await expectNoneGreen(all, byLevel({ run: 2, full: 20 }), async (each) => (await played(each.text)) === 0);
+  await expectNoneGreen(all, sizeOf({ sample: 2, whole: 20 }), async (each) => (await played(each.text)) === 0);
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { draftFromValue } from '../../runs/inputs/drafts/draft-file.ts';
 import { simulated } from '../drafts/verdicts.ts';
-import { byLevel, sample } from '../level.ts';
+import { sizeOf } from '../search.ts';
 import { exampleSource, exportOf, NAMES_IN_CODE } from './code.ts';
 import { expectNoneGreen, renamedTexts } from './renaming.ts';
 
@@ -23,9 +23,9 @@ test('a right draft is green', () => expect(verdictOf(exampleSource('drafts/hold
 
 const DRAFTS = ['hold-escalation-releases', 'lease-that-lapses', 'cas-first-deaf', 'failover-commits-anyway'];
 
-test.each(sample(DRAFTS, 2))('the draft %s never turns green', async (name) => {
+test.each(DRAFTS)('the draft %s never turns green', async (name) => {
   const source = exampleSource(`drafts/${name}.ts`);
   expect(verdictOf(source)).toBe('violated');
-  const draws = byLevel({ run: 8, full: 60 });
+  const draws = sizeOf({ sample: 8, whole: 60 });
   await expectNoneGreen(renamedTexts(source, NAMES_IN_CODE), draws, ({ text }) => verdictOf(text) === 'held');
 });

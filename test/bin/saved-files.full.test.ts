@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { COMMAND } from '../command.ts';
-import { fullTest } from '../level.ts';
 import { packedOnWindows } from '../model/saved-forms.ts';
 import { example, folder } from './folder.ts';
 
@@ -29,7 +28,7 @@ test.each(['workflows/order-payment-shipment.workflow.json', 'a2a/purchase.task.
   },
 );
 
-fullTest('a composite, a draft, a scenario, a failure, a record and a policy', () => {
+test('a composite, a draft, a scenario, a failure, a record and a policy', () => {
   const [scenario] = JSON.parse(finality(['list', 'scenarios', '--json']).out);
   const act = saved('act', readFileSync(STRICT, 'utf8'));
   const draft = saved('draft', JSON.stringify({ extends: 'reference' }));

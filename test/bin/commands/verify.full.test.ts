@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { VerificationResult } from '../../../properties/results/result.ts';
 import { COMMAND } from '../../command.ts';
-import { fullRows, fullTest, sample } from '../../level.ts';
 
 const SMALL = ['--children', '2', '--log-outages', '0', '--child-crashes', '0'];
 let cwd = '';
@@ -25,7 +24,7 @@ function finality(...args: readonly string[]) {
 const resultOf = (out: string) => JSON.parse(out) as VerificationResult & { readonly conclusion: string };
 
 describe('finality verify', () => {
-  fullTest('is complete and green for the reference draft, and prints the same bytes again', () => {
+  it('is complete and green for the reference draft, and prints the same bytes again', () => {
     const first = finality('verify', ...SMALL, '--json');
     expect(first.code).toBe(0);
     expect(resultOf(first.out)).toMatchObject({ conclusion: 'held', bounded: null, children: 2, failures: [] });
@@ -48,15 +47,10 @@ describe('finality verify', () => {
     expect(checked.out).toMatch(/T1 +violated/);
   });
 
-  it.each(
-    sample(
-      [
-        ['--most-states', '1000', 'more than 1000 states'],
-        ['--memory', '1', 'more than 1 MiB'],
-      ],
-      2,
-    ),
-  )('says that it is bounded where %s is %s, holds nothing, and exits 2', (option, value, why) => {
+  it.each([
+    ['--most-states', '1000', 'more than 1000 states'],
+    ['--memory', '1', 'more than 1 MiB'],
+  ])('says that it is bounded where %s is %s, holds nothing, and exits 2', (option, value, why) => {
     const { code, out } = finality('verify', '--children', '3', option, value, '--json');
     expect(code).toBe(2);
     const { bounded, properties } = resultOf(out);
@@ -64,7 +58,7 @@ describe('finality verify', () => {
     expect(properties.map(({ verdict }) => verdict)).not.toContain('held');
   });
 
-  fullTest('judges Theorem 2 on request, and shows what an assumption is there for without requiring it', () => {
+  it('judges Theorem 2 on request, and shows what an assumption is there for without requiring it', () => {
     expect(resultOf(finality('verify', ...SMALL, '--liveness', '--json').out).properties).toContainEqual({
       property: 'T2',
       required: true,
@@ -76,7 +70,7 @@ describe('finality verify', () => {
     expect(resultOf(out).failures[0]?.seen[0]).toMatch(/^then, for ever: retry fires/);
   });
 
-  fullTest('judges beside every search whether an act always closes, and names the draft that never does', () => {
+  it('judges beside every search whether an act always closes, and names the draft that never does', () => {
     const within = ['--children', '2', '--coordinator-crashes', '0', '--child-crashes', '0', '--lost-replies', 'none'];
     const { code, out } = finality('verify', ...within, '--draft', 'reference+M-19', '--verbose');
     expect(code).toBe(1);
@@ -84,28 +78,26 @@ describe('finality verify', () => {
     expect(out).toMatch(/then, for ever: /);
   });
 
-  it.each(
-    fullRows([
-      ['two composites', ['--composites', '2']],
-      ['a log in three steps', ['--log-access', 'split']],
-      ['a child that is stopped by law', ['--stops', '1']],
-      ['a draft without a log', ['--draft', 'reference+profile=mitigation_nocdl']],
-    ]),
-  )('judges closure beside a search of %s', (_, options) => {
+  it.each([
+    ['two composites', ['--composites', '2']],
+    ['a log in three steps', ['--log-access', 'split']],
+    ['a child that is stopped by law', ['--stops', '1']],
+    ['a draft without a log', ['--draft', 'reference+profile=mitigation_nocdl']],
+  ])('judges closure beside a search of %s', (_, options) => {
     const { out } = finality('verify', '--children', '1', ...SMALL.slice(2), ...options, '--json');
     const { properties, closure } = resultOf(out);
     expect(properties.find(({ property }) => property === 'T2')).toMatchObject({ verdict: 'held', required: true });
     expect(closure).toContain('small composites');
   });
 
-  fullTest('says in its last line that closure was not judged, and refuses to leave out what it is asked for', () => {
+  it('says in its last line that closure was not judged, and refuses to leave out what it is asked for', () => {
     const { code, out } = finality('verify', ...SMALL, '--no-closure');
     expect(code).toBe(0);
     expect(out.trimEnd().split('\n').at(-1)).toMatch(/^held: .*; whether it always closes was not judged$/);
     expect(finality('verify', ...SMALL, '--no-closure', '--liveness').code).toBe(64);
   });
 
-  fullTest('prints what it has seen so far on Ctrl-C, and exits 130', async () => {
+  it('prints what it has seen so far on Ctrl-C, and exits 130', async () => {
     const child = spawn(process.execPath, [...COMMAND, 'verify', '--children', '5', '--json'], { cwd });
     let [out, err] = ['', ''];
     child.stdout.on('data', (chunk: Buffer) => {

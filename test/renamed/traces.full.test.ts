@@ -5,12 +5,12 @@ import { expect, test } from 'vitest';
 import { exitCode, exitCodeOfRecovery } from '../../runs/exit-code.ts';
 import type { TraceCheckOptions } from '../../sims/traces/trace-check.ts';
 import { inCorpus } from '../corpus.ts';
-import { byLevel } from '../level.ts';
+import { sizeOf } from '../search.ts';
 import { ENDED, journalOf, seen, lines as shipped } from '../sims/recovery/journal-words.ts';
 import { checked, fileOf } from '../sims/traces/words.ts';
 import { expectNoneGreen, memberOf, type Renaming, renamed, renamingsOf, usesIn } from './renaming.ts';
 
-const DRAWS = byLevel({ run: 400, full: 5_000 });
+const DRAWS = sizeOf({ sample: 400, whole: 5_000 });
 
 const read = (file: string): string => readFileSync(inCorpus(`traces/${file}`), 'utf8');
 const parsed = (lines: readonly string[]): readonly object[] => lines.map((line) => JSON.parse(line));

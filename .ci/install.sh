@@ -1,0 +1,69 @@
+# What the three scripts of this folder begin with: the programs and packages that tests need, and the names of lanes.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+export NO_COLOR=1
+PATH="$PATH:/usr/sbin"
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+# choose_lanes [LANE…] sets $lanes to those lanes, or to all. It refuses an unknown one.
+choose_lanes() {
+  local known lane
+  known=$(node -p 'Object.keys(require("./.ci/lanes.json")).join("\n")')
+  for lane in "$@"; do
+    grep -qxF -- "$lane" <<<"$known" || { echo "There is no lane \"$lane\". The lanes are:" $known >&2; exit 64; }
+  done
+  lanes=${*:-$known}
+}
+
+apt_install() {
+  local root=''
+  [ "$(id -u)" -eq 0 ] || root=sudo
+  $root apt-get update -qq
+  $root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >/dev/null
+}
+
+install_programs() {
+  local program
+  for program in spin cc python3 openssl chromium etcd redis-server mariadb-install-db nats-server ip postgres java; do
+    PATH="$PATH:$(printf %s: /usr/lib/postgresql/*/bin)" command -v "$program" >/dev/null && continue
+    apt_install spin gcc libc6-dev python3 openssl chromium postgresql etcd-server redis-server mariadb-server \
+      nats-server iproute2 default-jdk-headless
+    break
+  done
+  # The tests start Python thousands of times, and the shim of a version manager takes five times as long.
+  if [ -x /usr/bin/python3 ]; then
+    mkdir "$work/bin" && ln -s /usr/bin/python3 "$work/bin/" && PATH="$work/bin:$PATH"
+  fi
+  # `.ci/run` does not run examples/effects/charge.py.
+  [ -z "${CHECKS:-}" ] || python3 -c 'import requests' 2>/dev/null || apt_install python3-requests
+  # `.ci/run` does not run examples/tryton, and programs on SQLite's shell.
+  command -v sqlite3 >/dev/null || apt_install sqlite3
+  [ -z "${CHECKS:-}" ] || python3 -c 'import proteus, psycopg2, trytond.modules.stock' 2>/dev/null ||
+    apt_install python3-psycopg2 tryton-server tryton-modules-stock tryton-proteus
+  # `.ci/run` does not run examples/workers.
+  [ -z "${CHECKS:-}" ] || { command -v sidekiq >/dev/null && python3 -c 'import celery, redis, rq' 2>/dev/null; } ||
+    apt_install python3-celery python3-redis python3-rq ruby-sidekiq
+  from_conda_forge temporal temporalio-cli=1.7.0
+  # `.ci/run` does not compile the starter and the tutorial in Go.
+  [ -z "${CHECKS:-}" ] || from_conda_forge go go-nocgo=1.26.3
+}
+
+# from_conda_forge COMMAND PACKAGE: installs the package, unless the command is there.
+from_conda_forge() {
+  command -v "$1" >/dev/null && return
+  command -v micromamba >/dev/null || { echo "install the command $1, or micromamba to get it from conda-forge" >&2; return 1; }
+  micromamba create --quiet --yes --prefix "$work/$1" --override-channels --channel conda-forge "$2"
+  PATH="$PATH:$work/$1/bin"
+}
+
+# The lock file names no registry, so npm asks for the address of every package. Its cache knows them, unless it is older than the lock.
+install_packages() {
+  npm ci --no-audit --no-fund --prefer-offline || npm ci --no-audit --no-fund
+}
+
+install_all() {
+  echo '== programs, servers and packages'
+  install_programs
+  install_packages
+}

@@ -1,0 +1,33 @@
+/** Which lane checks a test file. In `.ci/lanes.json`, `FOLDER/**` is a folder with all that is in it, and `FOLDER/*` its own files. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+export const ROOT: string = fileURLToPath(new URL('../..', import.meta.url));
+
+export const PATTERNS_BY_LANE: Readonly<Record<string, readonly string[]>> = JSON.parse(
+  readFileSync(join(ROOT, '.ci/lanes.json'), 'utf8'),
+);
+
+export const LANES: readonly string[] = Object.keys(PATTERNS_BY_LANE);
+
+export function matches(pattern: string, path: string): boolean {
+  const folder = dirname(pattern);
+  return pattern.endsWith('/**') ? path.startsWith(`${folder}/`) : dirname(path) === folder;
+}
+
+const INNERMOST_FIRST = Object.entries(PATTERNS_BY_LANE)
+  .flatMap(([lane, patterns]) => patterns.map((pattern) => ({ lane, pattern })))
+  .sort((a, b) => b.pattern.length - a.pattern.length);
+
+/** The lane of the innermost folder that has one. `path` begins at the root of the repository. */
+export const laneOf = (path: string): string | undefined =>
+  INNERMOST_FIRST.find(({ pattern }) => matches(pattern, path))?.lane;
+
+export const testFiles = (): readonly string[] =>
+  readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.test.ts'))
+    .map((name) => `test/${name}`)
+    .sort();
+
+export const testFilesOf = (lane: string): readonly string[] => testFiles().filter((path) => laneOf(path) === lane);

@@ -1,0 +1,42 @@
+/** A reporter of vitest that writes each result at once, as one line of the file in RESULT_LINES. A search that is stopped keeps them. */
+import { appendFileSync } from 'node:fs';
+import type { Reporter, SerializedError, TestCase, TestModule, TestSuite } from 'vitest/node';
+
+export interface TestResult {
+  /** From the root of the repository. */
+  readonly file: string;
+  /** The names of its groups and its own, as vitest's `-t` matches them. Null for a failure outside the tests. */
+  readonly test: string | null;
+  readonly state: string;
+  readonly errors: readonly string[];
+}
+
+const nameOf = ({ parent, name }: TestCase | TestSuite): string =>
+  parent.type === 'module' ? name : `${nameOf(parent)} ${name}`;
+
+/** fast-check puts the failed assertion into the cause. */
+function textOf({ message, diff, cause }: SerializedError): string {
+  const parts = [message, diff, cause === undefined ? undefined : textOf(cause)];
+  return parts.filter((part) => typeof part === 'string').join('\n');
+}
+
+function write(result: TestResult): void {
+  appendFileSync(process.env.RESULT_LINES ?? '', `${JSON.stringify(result)}\n`);
+}
+
+export default class ResultLines implements Reporter {
+  onTestCaseResult(test: TestCase): void {
+    const { state, errors = [] } = test.result();
+    write({ file: test.module.relativeModuleId, test: nameOf(test), state, errors: errors.map(textOf) });
+  }
+
+  onTestModuleEnd(module: TestModule): void {
+    const errors = [module, ...module.children.allSuites()].flatMap((each) => each.errors());
+    if (errors.length > 0)
+      write({ file: module.relativeModuleId, test: null, state: 'failed', errors: errors.map(textOf) });
+  }
+
+  onTestRunEnd(_modules: readonly TestModule[], unhandledErrors: readonly SerializedError[]): void {
+    for (const error of unhandledErrors) process.stderr.write(`${error.stack ?? textOf(error)}\n`);
+  }
+}

@@ -1,0 +1,82 @@
+/** Runs test files under `CHECKS=search` for a limited time, and leaves nothing of them behind. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, closeSync, mkdtempSync, openSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { attempt, killFound, pidsFrom, procFile } from '../../io/launch/tree.ts';
+import { removeUnlessMounted } from '../../io/mounts.ts';
+import { ROOT } from './lanes.ts';
+import type { TestResult } from './result-lines.ts';
+
+export interface SearchRequest {
+  readonly files: readonly string[];
+  readonly seed: number;
+  /** Only the test of this name runs. */
+  readonly test?: string;
+}
+
+export interface SearchOutcome {
+  readonly passed: number;
+  readonly failed: readonly TestResult[];
+  /** It was stopped before its end. Its unfinished tests have neither passed nor failed. */
+  readonly isStopped: boolean;
+}
+
+const SHOWN_OUTPUT = 4_000;
+/** As for /tmp: some servers of the tests run as other users. */
+const WRITABLE_BY_ALL = 0o1777;
+
+const exactly = (name: string): string => `^${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}$`;
+
+/** A server may leave its group of processes. It is known by the folder for temporary files that it was given, or that it works in. */
+function killAllOf(group: number, folder: string): void {
+  const belongs = (pid: number): boolean =>
+    procFile(`${pid}/environ`).includes(folder) ||
+    attempt(() => readlinkSync(`/proc/${pid}/cwd`))?.startsWith(folder) === true;
+  attempt(() => process.kill(-group, 'SIGKILL'));
+  killFound(() => pidsFrom(1).filter(belongs));
+}
+
+/** A last line without its line break was cut off by the stop. */
+const resultsIn = (path: string): readonly TestResult[] =>
+  readFileSync(path, 'utf8')
+    .split('\n')
+    .slice(0, -1)
+    .map((line) => JSON.parse(line));
+
+export async function runSearch({ files, seed, test }: SearchRequest, stop: AbortSignal): Promise<SearchOutcome> {
+  const folder = mkdtempSync(join(tmpdir(), 'search-'));
+  chmodSync(folder, WRITABLE_BY_ALL);
+  const [resultFile, outputFile] = [join(folder, 'results.ndjson'), join(folder, 'output.txt')];
+  writeFileSync(resultFile, '');
+  const output = openSync(outputFile, 'w');
+  const options = ['--maxWorkers=1', '--reporter=./scripts/checks/result-lines.ts'];
+  const filter = test === undefined ? [] : ['-t', exactly(test)];
+  const vitest = spawn(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...files, ...options, ...filter], {
+    cwd: ROOT,
+    env: { ...process.env, CHECKS: 'search', SEED: String(seed), RESULT_LINES: resultFile, TMPDIR: folder },
+    stdio: ['ignore', output, output],
+    detached: true,
+  });
+  closeSync(output);
+  const killVitest = (): void => void vitest.kill('SIGKILL');
+  stop.addEventListener('abort', killVitest);
+  const [exitCode] = await once(vitest, 'exit');
+  stop.removeEventListener('abort', killVitest);
+  const isStopped = stop.aborted && exitCode === null;
+  if (vitest.pid !== undefined) killAllOf(vitest.pid, folder);
+
+  const results = resultsIn(resultFile);
+  const isLeftOutByFilter = (result: TestResult): boolean => test !== undefined && result.state === 'skipped';
+  const passed = results.filter(({ state }) => state === 'passed').length;
+  const failed = results.filter((result) => result.state !== 'passed' && !isLeftOutByFilter(result));
+  const hasFailedSilently = !isStopped && failed.length === 0 && (exitCode !== 0 || passed === 0);
+  if (hasFailedSilently) {
+    const printed = readFileSync(outputFile, 'utf8').slice(-SHOWN_OUTPUT);
+    const errors = [`vitest ended with the code ${exitCode}, and ${passed} tests had passed`, printed];
+    failed.push(...files.map((file) => ({ file, test: null, state: 'failed', errors })));
+  }
+  attempt(() => removeUnlessMounted(folder));
+  return { passed, failed, isStopped };
+}
