@@ -50,6 +50,10 @@ describe('the blind trial of specifications', { timeout: 600_000 }, () => {
     expect(ok, text).toBe(true);
   });
 
+  it('ask-siblings, which its first run blamed, violates nothing', async () => {
+    expect(violatedIn(await verify(invoice, { ...short, draft: askSiblings, allow: 'log-outage' }))).toEqual([]);
+  });
+
   it('ask-siblings breaks the claim `proof`, which it leaves out', async () => {
     const { claims: _, ...claimsAll } = askSiblings;
     const outcome = await verify(invoice, { ...short, draft: defineDraft(claimsAll), allow: 'log-outage' });
