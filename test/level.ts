@@ -1,6 +1,6 @@
 /** What `.ci/run` leaves to `.ci/full`, in a test file that both run. test/search.ts has what `.ci/full` leaves to `.ci/search`. */
 
-import { describe, test } from 'vitest';
+import { test } from 'vitest';
 
 /** `.ci/full` and `.ci/search` set CHECKS. */
 export const IS_FULL: boolean = process.env.CHECKS === 'full' || process.env.CHECKS === 'search';
@@ -15,11 +15,6 @@ export const sample = <T>(rows: readonly T[], step: number, first = 0): readonly
 /** A test that only `.ci/full` runs, in a file whose other tests run on every change. */
 export function fullTest(name: string, body: () => unknown): void {
   if (IS_FULL) test(name, body);
-}
-
-/** A group of such tests. An empty `describe` would fail. */
-export function fullSuite(name: string, body: () => void): void {
-  if (IS_FULL) describe(name, body);
 }
 
 /** The runs of a law: all in `.ci/full`, a fifth on every change. */
