@@ -4,7 +4,7 @@
  */
 import { counting, type Slices } from '../explorer/slices.ts';
 import type { CampaignPlan } from '../run/campaign.ts';
-import { sampling } from '../run/sample.ts';
+import { type SamplePart, sampling } from '../run/sample.ts';
 import type { Counterexample } from '../run/shrink.ts';
 import type { AnyScenario, System } from '../system.ts';
 import type { Refutation } from './refutation.ts';
@@ -17,13 +17,20 @@ export interface CrossChecked {
 /** Shares out so many runs among the proof's sets of faults. */
 export type CrossCheck = (runs: number) => Slices<CrossChecked>;
 
+type CrossCheckPlan<Act, Scenario extends AnyScenario> = Omit<CampaignPlan<Act, Scenario>, 'seed'> &
+  Pick<SamplePart<Act, Scenario>, 'unclaimed'>;
+
 export function crossCheckOf<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
-  plans: readonly Omit<CampaignPlan<Act, Scenario>, 'seed'>[],
+  plans: readonly CrossCheckPlan<Act, Scenario>[],
   report: (run: Counterexample<Act, Scenario>) => Refutation,
 ): CrossCheck {
   return function* crossChecking(runs) {
-    const parts = plans.map((plan) => ({ plan: { ...plan, seed: '1' }, runs: Math.ceil(runs / plans.length) }));
+    const parts = plans.map(({ unclaimed = [], ...plan }) => ({
+      plan: { ...plan, seed: '1' },
+      unclaimed,
+      runs: Math.ceil(runs / plans.length),
+    }));
     const sample = yield* counting('seeded runs', sampling(system, parts));
     return { runs: sample.runs, violated: new Map([...sample.violated].map(([id, run]) => [id, report(run)])) };
   };

@@ -7,6 +7,8 @@ import { type Counterexample, shrink } from './shrink.ts';
 export interface SamplePart<Act, Scenario extends AnyScenario> {
   readonly plan: CampaignPlan<Act, Scenario>;
   readonly runs: number;
+  /** Properties that are not claimed for the act of this plan. */
+  readonly unclaimed?: readonly PropertyId[];
 }
 
 export interface Sample<Act, Scenario extends AnyScenario> {
@@ -38,7 +40,7 @@ export function* sampling<Act, Scenario extends AnyScenario>(
   let interrupted = false;
   let endedBy: Error | undefined;
   const violated = new Map<PropertyId, Counterexample<Act, Scenario>>();
-  for (const { plan, runs } of parts.filter((part) => part.runs > 0)) {
+  for (const { plan, runs, unclaimed = [] } of parts.filter((part) => part.runs > 0)) {
     const campaign = new Campaign(system, plan);
     let seen = NOTHING;
     for (let from = 0; from < runs && !interrupted && endedBy === undefined; from += BLOCK) {
@@ -48,7 +50,8 @@ export function* sampling<Act, Scenario extends AnyScenario>(
       interrupted = (yield total.runs + seen.runs) === true;
     }
     for (const property of system.properties) {
-      const isNew = system.isRequired(property) && !violated.has(property.id) && !known.includes(property.id);
+      const isClaimed = system.isRequired(property) && !unclaimed.includes(property.id);
+      const isNew = isClaimed && !violated.has(property.id) && !known.includes(property.id);
       const shortened = isNew ? shortenedViolation(system, plan, seen, property.id, isEnd) : undefined;
       if (shortened !== undefined) violated.set(property.id, shortened);
     }

@@ -80,9 +80,12 @@ function searchWith(system: ProtocolSystem, participants: number): BoundedSearch
 export function provableProtocol(system: ProtocolSystem): Provable {
   const { protocol } = system.sent;
   const sizes = Array.from({ length: MOST_PARTICIPANTS }, (_, index) => index + 1);
+  /** The proof is about any number of participants. A `finally` rule is claimed only for the number in the file, as a quorum may need it. */
+  const finallyRules = protocol.properties.filter((property) => !('never' in property)).map(({ id }) => id);
   const plans = [...new Set([protocol.participants, 1, 3, MOST_PARTICIPANTS])].map((participants) => ({
     act: { participants },
     scenarios: OPEN_SCENARIOS,
+    unclaimed: participants === protocol.participants ? [] : finallyRules,
   }));
   return {
     system,

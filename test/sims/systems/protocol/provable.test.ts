@@ -10,6 +10,7 @@ import {
   every,
   no,
   type ProtocolDefinition,
+  send,
   some,
 } from '../../../../model/protocol/definition.ts';
 import { orThrow } from '../../../../runs/input-error.ts';
@@ -40,6 +41,35 @@ test('the safety properties of both examples are proved, and their ends are left
     END: 'left to verify',
   });
 });
+
+const approvingAt = (quorum: number): ProtocolDefinition => ({
+  name: 'signatures',
+  participants: 3,
+  coordinator: { initial: 'open', states: { open: { on: { APPROVE: 'approved' } }, approved: { tags: 'approved' } } },
+  memory: { initial: 'asked', states: { asked: { on: { signed: 'has' } }, has: { tags: 'has' } } },
+  participant: {
+    initial: 'free',
+    states: { free: { on: { SIGN: { target: 'signed', actions: send('signed') } } }, signed: { tags: 'signed' } },
+  },
+  events: [
+    { name: 'an officer signs', to: 'participant', event: 'SIGN' },
+    { name: 'enough have signed', to: 'coordinator', event: 'APPROVE', when: atLeast(quorum, 'has') },
+  ],
+  properties: [
+    { id: 'END', rule: 'in the end it is approved', finally: [coordinatorIs('approved')] },
+    { id: 'SIGNED', rule: 'only a signature that was given is noted', never: [some('has'), no('signed')] },
+  ],
+});
+
+test.each([
+  [2, 'left to verify'],
+  [4, 'violated'],
+])(
+  'seeded runs judge an end only with the three participants of the file: with a quorum of %i it is %s',
+  (quorum, END) => {
+    expect(verdictsOf(proofOf(approvingAt(quorum), 100).result)).toEqual({ END, SIGNED: 'proved' });
+  },
+);
 
 const confirmingAtFour: ProtocolDefinition = {
   ...trip,
