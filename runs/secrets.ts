@@ -8,21 +8,24 @@ import { HEADER_OPTION, HIDDEN, patternOf, SHORT, secretsOfHeader } from '../mod
 /** `PWD` is the working directory, and `pass` a verdict: only with something before them are they passwords. */
 const NAME =
   '(?:[\\w.-]*(?:token|secret|passw(?:or)?d|passphrase|(?:api|access|private|secret|signing|encryption|hmac|master|auth)[_-]?key|credentials?)|\\w+_(?:pwd|pass))';
-const VALUE = `(?:"[^"\\n]*"|'[^'\\n]*'|[^\\s"'&,;)}\\]]+)`;
+const VALUE = `(?:\\\\?"[^"\\n]*"|'[^'\\n]*'|[^\\s"'&,;)}\\]]+)`;
 /** The arguments of one command of a shell line. */
 const ARGUMENTS = '[^\\n|;&]{0,500}?\\s';
 
-/** Each keeps its first group and hides what follows. */
-const PATTERNS: readonly RegExp[] = [
+/** Each pattern keeps its first group and hides what follows. */
+const LOGINS_IN_URLS: readonly RegExp[] = [
   /** `https://user:password@host`. A user alone is no secret, unless it is as long as a token, or is NATS's token. */
   /([a-z][a-z\d+.-]{0,31}:\/\/)[^\s/?#"':]*:[^\s/?#"]+(?=@)/gi,
   /(https?:\/\/)[^\s/?#@"':]{16,}:?(?=@)/gi,
   /((?:nats|tls):\/\/)[^\s/?#@"':]+:?(?=@)/gi,
-  /(\bauthorization["']?\s*[:=]\s*["']?(?:(?:basic|bearer|digest|token)\s+)?)[^\s"',;]+/gi,
+];
+/** These tell a secret by the word before it. */
+const AFTER_A_NAME: readonly RegExp[] = [
+  /(\bauthorization\\?["']?\s*[:=]\s*\\?["']?(?:(?:basic|bearer|digest|token)\s+)?)[^\s"',;]+/gi,
   /(\b(?:bearer|basic)\s+)[\w.~+/=-]{8,}/gi,
   /** In the query of a URL also short names. */
   /([?&](?:key|sig|signature|x-amz-signature|auth|code|pwd|pass|session(?:[_-]?id)?)=)[^\s&#"']+/gi,
-  new RegExp(`(\\b${NAME}["']?\\s*[=:]\\s*)${VALUE}`, 'gi'),
+  new RegExp(`(\\b${NAME}\\\\?["']?\\s*[=:]\\s*)${VALUE}`, 'gi'),
   /** `Pwd` of a connection string, which has other pairs beside it. */
   /(;\s*pwd\s*=\s*|\bpwd\s*=\s*(?=[^\s;]+;\s*\w[\w ]*=))(?:\{[^}\n]*\}|[^\s;"']+)/gi,
   /** Oracle's `user/password@host:port/service`. */
@@ -33,6 +36,8 @@ const PATTERNS: readonly RegExp[] = [
   new RegExp(`(\\b(?:redis|valkey)-cli\\b${ARGUMENTS}-a\\s+)${VALUE}`, 'g'),
   new RegExp(`(\\b(?:mysql|mariadb)[\\w-]*(?=\\s)${ARGUMENTS}-p)${VALUE}`, 'g'),
   new RegExp(`(\\b(?:curl|etcdctl)\\b${ARGUMENTS}(?:-u|--user)[\\s=]*["']?[^\\s:]*:)[^\\s"']+`, 'g'),
+];
+const KNOWN_FORMS: readonly RegExp[] = [
   /** Tokens that are recognized by their shape: GitHub, GitLab, Slack, AWS, JSON Web Tokens. */
   /()\b(?:gh[pousr]_\w{20,}|github_pat_\w{20,}|glpat-[\w-]{16,}|xox[abprs]-[\w-]{10,}|AKIA[A-Z\d]{16}|eyJ[\w-]{8,}\.[\w-]+\.[\w-]+)/g,
   /** Stripe, Shopify, Square, SendGrid, OpenAI and Anthropic, Google, npm, Hugging Face. */
@@ -40,6 +45,10 @@ const PATTERNS: readonly RegExp[] = [
   /(hooks\.slack\.com\/services\/|discord(?:app)?\.com\/api\/webhooks\/)[\w/-]+/g,
   /(-----BEGIN [A-Z ]*PRIVATE KEY-----)[\s\S]*?(?=-----END|$)/g,
 ];
+const PATTERNS: readonly RegExp[] = [...LOGINS_IN_URLS, ...AFTER_A_NAME, ...KNOWN_FORMS];
+const BEARER_TOKEN = /(\bbearer\s+)(?=\S*\d)[\w.~+/=-]{8,}/gi;
+/** A line break or a tab in a text that is quoted as JSON. Its letter would seem to belong to the next word. */
+const ESCAPED_SPACE = /(\\[nrt])/;
 const SECRET_NAME = new RegExp(`^${NAME}$`, 'i');
 /** A word anywhere in the name of a variable: `SECRET_KEY_BASE`, `STRIPE_KEY_2`. */
 const SECRET_WORD =
@@ -63,6 +72,9 @@ const OWN_WORDS = new Set(
     ' ',
   ),
 );
+
+/** A longer run of letters is taken for a key. */
+const LONGEST_WORD = 15;
 
 export type Variable = readonly [name: string, value: string | undefined];
 
@@ -112,19 +124,46 @@ export function concealing(
       (now, pattern) => now.replace(pattern, HIDDEN),
       logins.reduce((now, { password }) => now.replaceAll(`:${password}@`, `:${HIDDEN}@`), text),
     );
-  const byShape = (text: string): string =>
-    PATTERNS.reduce((now, pattern) => now.replace(pattern, (_, kept: string) => `${kept}${HIDDEN}`), text);
+  const byShape = (text: string): string => withoutMatches(text, PATTERNS);
+  return Object.assign(
+    inEveryText((text) => byShape(byValue(text, all))),
+    {
+      command: (text: string) => byShape(byValue(text.replace(HEADER_OPTION, withoutValue), long)),
+      quoted: (text: string) => byValue(text, all),
+    },
+  );
+}
+
+/**
+ * For a trace or a journal, which consists of names, such as `reset-password:17` for a saga or `issue-token` for a step. An
+ * operator has to read and use those. So only what is a secret by its own form is hidden, and no plain word.
+ */
+export function concealingBesideNames(environment: NodeJS.ProcessEnv): <Value>(value: Value) => Value {
+  const isPlainWord = (text: string): boolean => /^[a-z _-]*$/i.test(text) && text.length <= LONGEST_WORD;
+  const secrets = Object.entries(environment)
+    .flatMap(secretsOfVariable)
+    .filter((secret) => secret.length >= SHORT && !isPlainWord(secret))
+    .sort((a, b) => b.length - a.length)
+    .map(patternOf);
+  const byValue = (text: string): string => secrets.reduce((now, pattern) => now.replace(pattern, HIDDEN), text);
+  return inEveryText((text) => withoutMatches(byValue(text), [...LOGINS_IN_URLS, BEARER_TOKEN, ...KNOWN_FORMS]));
+}
+
+function withoutMatches(text: string, patterns: readonly RegExp[]): string {
+  const hidden = (part: string): string =>
+    patterns.reduce((now, pattern) => now.replace(pattern, (_, kept: string) => `${kept}${HIDDEN}`), part);
+  const lines = hidden(text).split(ESCAPED_SPACE);
+  return lines.length === 1 ? lines.join('') : lines.map(hidden).join('');
+}
+
+function inEveryText(hide: (text: string) => string): <Value>(value: Value) => Value {
   const deep = (value: unknown, key = ''): unknown => {
-    if (typeof value === 'string')
-      return OWN_WORDS.has(key) && isOwn(key, value) ? value : byShape(byValue(value, all));
+    if (typeof value === 'string') return OWN_WORDS.has(key) && isOwn(key, value) ? value : hide(value);
     if (Array.isArray(value)) return value.map((each) => deep(each, key));
     if (typeof value !== 'object' || value === null) return value;
     return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, deep(each, name)]));
   };
-  return Object.assign(<Value>(value: Value) => deep(value) as Value, {
-    command: (text: string) => byShape(byValue(text.replace(HEADER_OPTION, withoutValue), long)),
-    quoted: (text: string) => byValue(text, all),
-  });
+  return <Value>(value: Value) => deep(value) as Value;
 }
 
 /** An `id` may also be one that the target chose: only those of cases and clauses are spared. */

@@ -8,13 +8,14 @@ import { TraceCheck, type TraceCheckOptions } from '../../sims/traces/trace-chec
 import { shownName } from '../files.ts';
 import { orThrow } from '../input-error.ts';
 import { notice } from '../notices.ts';
+import { concealingBesideNames } from '../secrets.ts';
 import { HeapGuard } from './heap-guard.ts';
 import { withoutSecrets } from './recorded.ts';
 import { type ByteSource, streamInto } from './stream.ts';
 
 /** Reads no further than the first thing that is wrong. Only the heap limits how many composites are open. */
 export const checkTrace = (source: ByteSource, name: string, options: TraceCheckOptions): Promise<TraceResult> =>
-  withoutSecrets(() => resultOfTrace(source, name, options));
+  withoutSecrets(concealingBesideNames(process.env), () => resultOfTrace(source, name, options));
 
 async function resultOfTrace(source: ByteSource, name: string, options: TraceCheckOptions): Promise<TraceResult> {
   const check = new TraceCheck({ mostOpen: Number.POSITIVE_INFINITY, ...options });
@@ -29,7 +30,7 @@ const JOURNAL_SHARE = 0.5;
 const SAGAS_BETWEEN_CHECKS = 64;
 
 export const recoveryOfFiles = (question: RecoveryQuestion): Promise<Recovery> =>
-  withoutSecrets(() => recoveryFrom(question));
+  withoutSecrets(concealingBesideNames(process.env), () => recoveryFrom(question));
 
 async function recoveryFrom(question: RecoveryQuestion): Promise<Recovery> {
   const names = question.files.map(shownName).join(', ');

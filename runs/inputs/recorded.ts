@@ -1,10 +1,11 @@
 /** A trace, a journal or a party's log may come from production, and have secrets in any field. */
 import { InputError } from '../input-error.ts';
-import { concealing } from '../secrets.ts';
 
 /** Hides them in what `read` makes of such a file, and in the error that refuses it. */
-export async function withoutSecrets<Result>(read: () => Promise<Result>): Promise<Result> {
-  const conceal = concealing([], process.env);
+export async function withoutSecrets<Result>(
+  conceal: <Value>(value: Value) => Value,
+  read: () => Promise<Result>,
+): Promise<Result> {
   try {
     return conceal(await read());
   } catch (error) {

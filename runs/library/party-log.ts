@@ -8,6 +8,7 @@ import { badInput, orThrow } from '../input-error.ts';
 import { withoutSecrets } from '../inputs/recorded.ts';
 import { streamInto } from '../inputs/stream.ts';
 import { type SystemOptions, systemGiven, testedRoleOf } from '../inputs/tested-role.ts';
+import { concealing } from '../secrets.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { type CheckOptions, sourceOf, type TraceInput } from './check.ts';
@@ -24,7 +25,7 @@ export async function checkPartyLog(log: TraceInput, options: PartyLogOptions): 
   refuseOverwriting(path, options);
   const system = systemGiven(options);
   const name = path ?? options.name ?? 'the log';
-  const result = await withoutSecrets(() => resultOfLog(log, name, system));
+  const result = await withoutSecrets(concealing([], process.env), () => resultOfLog(log, name, system));
   const plan = { role: PARTY.name, target: name, suite: PARTY.suite, level: 'MUST', system: system.name };
   const files = [...(path === undefined ? [] : [path]), ...system.files];
   const run = openRun(headerOf('conformance', files, plan, null, path === undefined ? 'unknown' : 'files'), options);

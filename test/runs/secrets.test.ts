@@ -17,6 +17,10 @@ test.each([
   `{"authorization":"Basic ${SECRET}","status":401}`,
   `{"client_secret": "${SECRET}"}`,
   `sent bearer ${SECRET}, and was refused`,
+  JSON.stringify(`failed:\nBearer ${SECRET}`),
+  JSON.stringify(`failed:\n\txoxb-${SECRET}`),
+  JSON.stringify(JSON.stringify({ password: SECRET })),
+  JSON.stringify(JSON.stringify({ authorization: SECRET })),
   'eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.hunter2-and-more',
 ])('hides the secret in %s', (text) => {
   const shown = concealing('', {})(text);

@@ -1,5 +1,5 @@
 /** Secrets in a trace, a journal or a party's log reach no output. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -12,7 +12,8 @@ const SECRETS = 'sk_live_SECRET0001 Bearer SECRET0002 postgres://app:SECRET0003@
 
 const [START, PAYMENT = ''] = readFileSync(example('parties/bank-forgets.ndjson'), 'utf8').split('\n');
 const LOG = `${START}\n${PAYMENT.replace('"amount": 1250', `"amount": 1, "note": "${SECRETS}"`)}\n`;
-const JOURNAL = readFileSync(example('journals/crashed-refund.trace.ndjson'), 'utf8').replaceAll('order-4711', SECRETS);
+const PLAIN_JOURNAL = readFileSync(example('journals/crashed-refund.trace.ndjson'), 'utf8');
+const JOURNAL = PLAIN_JOURNAL.replaceAll('order-4711', SECRETS);
 
 const AGAINST_SYSTEM = ['--system', example('parties/payment.ts')];
 const REPORTS = ['--html', 'run.html', '--junit', 'run.xml', '--events', 'run.ndjson', '--verbose'];
@@ -39,4 +40,33 @@ test.each([
   const { code, all } = outputsOf(command, input, options);
   expect([code, all.match(/.{0,60}SECRET000\d/g)], all.slice(0, 1_000)).toEqual([exitCode, null]);
   expect(all).toContain('***');
+});
+
+test('the names in a journal stay, also if they sound like secrets or a password is a plain word', () => {
+  const { finality, remove } = folder();
+  onTestFinished(remove);
+  const journal = PLAIN_JOURNAL.replaceAll('order-4711', 'reset-password:17').replaceAll('"payment"', '"issue-token"');
+  vi.stubEnv('DB_PASSWORD', 'person');
+  const { code, out } = finality(['saga', '-'], journal);
+  vi.unstubAllEnvs();
+  expect([code, out]).toEqual([1, expect.stringMatching(/reset-password:17.*issue-token/s)]);
+  expect(out).not.toContain('***');
+});
+
+test('the gate notices the change of a trace whose path has a secret in it', () => {
+  const { path, finality, written, remove } = folder();
+  onTestFinished(remove);
+  mkdirSync(join(path, 'build-2026'));
+  written('build-2026/a.trace.ndjson', PLAIN_JOURNAL);
+  vi.stubEnv('DB_PASSWORD', 'build-2026');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const run = (line: string) => finality(line.split(' '));
+  expect([run('check build-2026/a.trace.ndjson').code, run('gate latest --write-policy policy.json').code]).toEqual([
+    0, 0,
+  ]);
+  written('build-2026/a.trace.ndjson', `${PLAIN_JOURNAL}more\n`);
+  expect(run('gate latest --policy policy.json')).toMatchObject({
+    code: 2,
+    out: expect.stringContaining('has changed'),
+  });
 });
