@@ -1,6 +1,7 @@
 /** A reporter of vitest that writes each result at once, as one line of the file in RESULT_LINES. A search that is stopped keeps them. */
 import { appendFileSync } from 'node:fs';
-import type { Reporter, SerializedError, TestCase, TestModule, TestSuite } from 'vitest/node';
+import { relative } from 'node:path';
+import type { Reporter, SerializedError, TestCase, TestModule, TestSuite, Vitest } from 'vitest/node';
 
 export interface TestResult {
   /** From the root of the repository. */
@@ -24,7 +25,18 @@ function write(result: TestResult): void {
   appendFileSync(process.env.RESULT_LINES ?? '', `${JSON.stringify(result)}\n`);
 }
 
+const LOOK_MS = 200;
+
 export default class ResultLines implements Reporter {
+  private vitest: Vitest | undefined;
+  private writtenErrors = 0;
+
+  /** Vitest tells of uncaught errors only at the end of a run, which a search that is stopped never reaches. */
+  onInit(vitest: Vitest): void {
+    this.vitest = vitest;
+    setInterval(() => this.writeUncaughtErrors(), LOOK_MS).unref();
+  }
+
   onTestCaseResult(test: TestCase): void {
     const { state, errors = [] } = test.result();
     write({ file: test.module.relativeModuleId, test: nameOf(test), state, errors: errors.map(textOf) });
@@ -36,7 +48,16 @@ export default class ResultLines implements Reporter {
       write({ file: module.relativeModuleId, test: null, state: 'failed', errors: errors.map(textOf) });
   }
 
-  onTestRunEnd(_modules: readonly TestModule[], unhandledErrors: readonly SerializedError[]): void {
-    for (const error of unhandledErrors) process.stderr.write(`${error.stack ?? textOf(error)}\n`);
+  onTestRunEnd(): void {
+    this.writeUncaughtErrors();
+  }
+
+  private writeUncaughtErrors(): void {
+    const errors = (this.vitest?.state.getUnhandledErrors() ?? []) as readonly SerializedError[];
+    for (const error of errors.slice(this.writtenErrors)) {
+      const path = error.VITEST_TEST_PATH ?? this.vitest?.state.getFilepaths().at(-1);
+      write({ file: relative('.', String(path)), test: null, state: 'failed', errors: [error.stack ?? textOf(error)] });
+    }
+    this.writtenErrors = errors.length;
   }
 }

@@ -29,13 +29,19 @@ const WRITABLE_BY_ALL = 0o1777;
 
 const exactly = (name: string): string => `^${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}$`;
 
-/** A server may leave its group of processes. It is known by the folder for temporary files that it was given, or that it works in. */
+/** The seventh field of `stat`, which follows the name of the command, is 0 for a process without a terminal. */
+const hasTerminal = (pid: number): boolean => !/\) \S+ \d+ \d+ \d+ 0 /.test(procFile(`${pid}/stat`));
+
+/**
+ * A server may leave its group of processes. It is known by the folder for temporary files that it was given, or that it works in.
+ * A search has no terminal, so the shell of a person who looks into that folder is spared.
+ */
 function killAllOf(group: number, folder: string): void {
   const belongs = (pid: number): boolean =>
     procFile(`${pid}/environ`).includes(folder) ||
     attempt(() => readlinkSync(`/proc/${pid}/cwd`))?.startsWith(folder) === true;
   attempt(() => process.kill(-group, 'SIGKILL'));
-  killFound(() => pidsFrom(1).filter(belongs));
+  killFound(() => pidsFrom(1).filter((pid) => belongs(pid) && !hasTerminal(pid)));
 }
 
 /** A last line without its line break was cut off by the stop. */

@@ -81,6 +81,21 @@ test('a search that is stopped leaves no server, although that has left its grou
   await expect.poll(() => procFile(`${server}/cmdline`), { timeout: 60_000 }).toBe('');
 });
 
+test('an uncaught error is a failure, although its search is stopped before its end', () => {
+  const { run } = repositoryWith(`import { readFileSync as read } from 'node:fs';
+    test('throws from a timer', () => void setTimeout(() => { throw new Error('it was not caught'); }));
+    test('goes on', { timeout: 0 }, async () => {
+      await expect.poll(() => read(process.env.RESULT_LINES, 'utf8'), { timeout: 60_000 }).toContain('it was not caught');
+      ${INTERRUPT}
+      await new Promise(() => {});
+    });`);
+  const { status, stdout } = run('search', '3000', '7', 'only');
+  expect([status, stdout]).toEqual([
+    1,
+    expect.stringMatching(/1 failed, stopped after.*a.full.test.ts.*it was not caught/s),
+  ]);
+});
+
 test('a file that cannot be loaded is a failure', () => {
   const { path, written, run } = repositoryWith(`throw new Error('it cannot be loaded');`);
   written('case.json', JSON.stringify({ file: 'test/a.full.test.ts', test: null, seed: 1, errors: [] }));
