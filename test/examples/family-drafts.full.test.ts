@@ -9,7 +9,7 @@ import type { ComparisonResult } from '../../properties/results/result.ts';
 import { usualSagaSettings } from '../../sims/authors/family-settings.ts';
 import { exploreScene } from '../../sims/authors/scenes.ts';
 import { folder } from '../bin/folder.ts';
-import { sampleOf } from '../search.ts';
+import { sampleOf, searchRows, sizeOf } from '../search.ts';
 
 const example = (name: string): string => fileURLToPath(new URL(`../../examples/${name}`, import.meta.url));
 const { finality, remove } = folder();
@@ -35,8 +35,11 @@ test('every example is compared', () => {
 const WRONG = Object.entries(BREAKS).filter(([, property]) => property !== null);
 const RIGHT = Object.entries(BREAKS).filter(([, property]) => property === null);
 
-test.each([...WRONG, ...sampleOf(RIGHT, 3)])('%s breaks %s', (file, property) => {
-  const { code, out, err } = finality(['compare', `${file.slice(0, 4)}-reference`, example(file), '--json']);
+/** A wrong draft shows its fault early. Only a search to the end can pass a right one. */
+const BOUND = sizeOf({ sample: ['--max-states', '5000'], whole: [] });
+
+test.each([...WRONG, ...searchRows(RIGHT)])('%s breaks %s', (file, property) => {
+  const { code, out, err } = finality(['compare', `${file.slice(0, 4)}-reference`, example(file), '--json', ...BOUND]);
   expect([code, err.includes('warning')]).toEqual([property === null ? 0 : 1, false]);
   const { properties } = JSON.parse(out) as ComparisonResult;
   const changed = properties.filter(({ change }) => change !== 'same').map((each) => each.property);
@@ -44,7 +47,7 @@ test.each([...WRONG, ...sampleOf(RIGHT, 3)])('%s breaks %s', (file, property) =>
 });
 
 /** test/sims/systems/saga/mutants.full.test.ts catches every one of them. */
-test.each(sampleOf(SAGA_MUTATIONS, 5))('the usual settings of sagas show $id', ({ id, caughtBy }) => {
+test.each(sampleOf(SAGA_MUTATIONS, 10, 1))('the usual settings of sagas show $id', ({ id, caughtBy }) => {
   const draft = SAGA_FAMILY.parse(`saga-reference+${id}`);
   if (!draft.ok) throw new Error(id);
   const isShown = usualSagaSettings().some((setting) =>

@@ -5,12 +5,18 @@ import { expect, test } from 'vitest';
 import type { MatrixRow } from '../../../properties/results/matrix-result.ts';
 import { gateCharts, omissionRows } from '../../../sims/authors/omissions.ts';
 import { inThisThread } from '../../../sims/workers/jobs.ts';
+import { sampleOf } from '../../search.ts';
 import { exampleOf } from '../systems/delegation/fixture.ts';
 
 const golden: Readonly<Record<string, string>> = JSON.parse(
   readFileSync(new URL('../../golden/omissions.json', import.meta.url), 'utf8'),
 );
 const isOfTheDelegation = (name: string) => /^(delegator|organization)\./.test(name);
+
+/** Every piece that is noticed is tried. To show that the others make no difference takes all runs, so they are sampled. */
+const HARMLESS = Object.keys(golden).filter((name) => ['survives', 'did nothing'].includes(golden[name] ?? ''));
+const SAMPLED = sampleOf(HARMLESS, 20);
+const isTried = (name: string) => !HARMLESS.includes(name) || SAMPLED.includes(name);
 
 /** In the words of the recorded table. */
 function recorded({ outcome, why, falls }: MatrixRow): string {
@@ -21,12 +27,13 @@ function recorded({ outcome, why, falls }: MatrixRow): string {
 test('each piece of the gate is noticed, or not, as the table says', async () => {
   const tasks = (['purchase', 'transfers', 'hotel', 'report-upload'] as const).map(exampleOf);
   const rows = await omissionRows(inThisThread(), gateCharts(tasks), {
-    only: () => true,
+    only: isTried,
     lanes: 1,
     stop: () => false,
     progress: () => {},
   });
   const found = Object.fromEntries(rows.map((row) => [row.mutation.slice('omit='.length), recorded(row)]));
-  expect(found).toEqual(Object.fromEntries(Object.entries(golden).filter(([name]) => isOfTheDelegation(name))));
+  const expected = Object.entries(golden).filter(([name]) => isOfTheDelegation(name) && isTried(name));
+  expect(found).toEqual(Object.fromEntries(expected));
   expect(rows.filter(({ outcome }) => outcome === 'survived')).toEqual([]);
 });

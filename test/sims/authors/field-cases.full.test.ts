@@ -2,20 +2,30 @@
 import { describe, expect, it } from 'vitest';
 import type { PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
-import { type BlockResult, Campaign } from '../../../sims/run/campaign.ts';
+import { addBlocks, type BlockResult, Campaign, NOTHING } from '../../../sims/run/campaign.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { scenario } from '../../../sims/systems/composite/scenario.ts';
-import { sampleOf } from '../../search.ts';
+import { IS_SEARCH, sampleOf } from '../../search.ts';
 import { draftNamed, strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
 import { FIELD_CASES, type FieldCase } from './field-cases.ts';
 
 const RUNS = 6_000;
+const RUNS_AT_ONCE = 1_000;
 
-function judged(draft: string, { id, scenario: name }: FieldCase): BlockResult {
+/** Outside `.ci/search`, the runs end as soon as they have shown enough. */
+function judged(
+  draft: string,
+  { id, scenario: name }: FieldCase,
+  isEnough: (seen: BlockResult) => boolean,
+): BlockResult {
   const named = scenario(name);
   if (named === undefined) throw new Error(`no scenario ${name}`);
-  return new Campaign(composite(draft), { act: strictAct(), scenarios: [named], seed: id }).block(0, RUNS, false);
+  const campaign = new Campaign(composite(draft), { act: strictAct(), scenarios: [named], seed: id });
+  let seen = NOTHING;
+  do seen = addBlocks(seen, campaign.block(seen.runs, RUNS_AT_ONCE, false));
+  while (seen.runs < RUNS && (IS_SEARCH || !isEnough(seen)));
+  return seen;
 }
 
 const fallen = ({ violations }: BlockResult): readonly PropertyId[] =>
@@ -24,7 +34,8 @@ const fallen = ({ violations }: BlockResult): readonly PropertyId[] =>
 /** On every change, test/properties/field-cases.test.ts judges the stored trace of each. */
 describe.each(FIELD_CASES)('$id: $symptom', (each) => {
   it('gets the verdict of the table', () => {
-    const result = fallen(judged(each.draft, each));
+    const hasAllViolations = (seen: BlockResult) => each.violates.every((id) => fallen(seen).includes(id));
+    const result = fallen(judged(each.draft, each, hasAllViolations));
     expect(each.violates.filter((id) => !result.includes(id))).toEqual([]);
     expect(each.holds.filter((id) => result.includes(id))).toEqual([]);
     if (each.violates.length === 0) {
@@ -35,11 +46,12 @@ describe.each(FIELD_CASES)('$id: $symptom', (each) => {
 
 describe.each(sampleOf(FIELD_CASES, 4))('$id: $symptom', (each) => {
   it('its correct twin holds, in schedules in which it could have fallen', () => {
-    const result = judged(each.twin, each);
+    const unexercisedIn = ({ exercised }: BlockResult) =>
+      [...each.violates, ...each.holds].filter(
+        (id) => (exercised[PROPERTIES.findIndex((other) => other.id === id)] ?? 0) === 0,
+      );
+    const result = judged(each.twin, each, (seen) => unexercisedIn(seen).length === 0);
     expect(fallen(result).filter((id) => isRequired(property(id), draftNamed(each.twin)))).toEqual([]);
-    const unexercised = [...each.violates, ...each.holds].filter(
-      (id) => (result.exercised[PROPERTIES.findIndex((other) => other.id === id)] ?? 0) === 0,
-    );
-    expect(unexercised).toEqual([]);
+    expect(unexercisedIn(result)).toEqual([]);
   });
 });
