@@ -53,7 +53,10 @@ describe('a checkout on stripe', () => {
   });
 
   it('holds when it is careful', async () => {
-    const options = sizeOf<EffectsOptions>({ sample: { depth: 1 }, whole: { depth: 2, timeBudget: 240 } });
+    const options = sizeOf<EffectsOptions>({
+      sample: { depth: 1, only: 'kill-after,reply-lost' },
+      whole: { depth: 2, timeBudget: 240 },
+    });
     const { exitCode, text } = await example('checkout', { STYLE: 'careful' }, {}, options);
     expect(exitCode, text).toBe(0);
   });

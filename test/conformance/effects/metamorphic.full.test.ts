@@ -103,9 +103,9 @@ function outcomeOf(file: EffectsFile, only: string): Promise<Outcome> {
   return outcome;
 }
 
-/** Every fourth program, and those that are named. */
+/** The first program, and those that are named. `.ci/search` takes all. */
 const sampled = (programs: readonly Program[], ...names: readonly string[]): readonly Program[] => [
-  ...new Set([...programs.filter(({ name }) => names.includes(name)), ...sampleOf(programs, 4)]),
+  ...new Set([...programs.filter(({ name }) => names.includes(name)), ...sampleOf(programs, programs.length)]),
 ];
 
 async function expectSameVerdict({ file, only }: Program, changed: EffectsFile): Promise<void> {

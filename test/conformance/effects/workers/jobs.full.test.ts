@@ -1,6 +1,7 @@
 /** What queues do to a job, each on a worker with the one mistake that it shows, and a whole search of the right worker. */
 import { describe, expect, test } from 'vitest';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
+import { searchTest, sizeOf } from '../../../search.ts';
 import { failedIn, flat, reasonIn, tester } from '../tested.ts';
 import { PAY, shopOnRedis } from './files.ts';
 
@@ -62,7 +63,10 @@ describe('a cancel that works only while the job is pending', () => {
   });
 
   test('passes if it is refused once the job has begun', () =>
-    expectPass(shopOnRedis('right', { actions }), 'rival,followed,together,repeat'));
+    expectPass(
+      shopOnRedis('right', { actions }),
+      sizeOf({ sample: 'rival', whole: 'rival,followed,together,repeat' }),
+    ));
 });
 
 describe('an outage that outlasts the retries', () => {
@@ -79,4 +83,5 @@ describe('an outage that outlasts the retries', () => {
   });
 });
 
-test('the right worker passes every single fault', () => expectPass(shopOnRedis('right', { workers: 2 })));
+/** right-jobs.full.test.ts has the whole search of a worker that `.ci/full` runs. */
+searchTest('the right worker passes every single fault', () => expectPass(shopOnRedis('right', { workers: 2 })));
