@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { concealing } from '../../runs/secrets.ts';
+import { seedOr } from '../search.ts';
 
 const SECRET = 'hunter2-and-more';
 
@@ -80,7 +81,7 @@ test('hides a header value in every encoding', () => {
     fc.property(value, encode, (secret, encoded) => {
       expect(concealing('', {}, [`X-Key: ${secret}`])(`(${encoded(secret)})`)).not.toContain(encoded(secret));
     }),
-    { seed: 1, numRuns: 60 },
+    { seed: seedOr(1), numRuns: 60 },
   );
 });
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defused } from '../../../bin/output/runner-log.ts';
+import { seedOr } from '../../search.ts';
 
 const PIECES = [
   '::',
@@ -31,7 +32,7 @@ test('no line of a defused text is a command', () => {
         .split(/[\r\n]/)
         .some(isCommand),
   );
-  fc.assert(law, { seed: 1, numRuns: 2_000, examples: [['a\n  ::warning::b'], ['<a>###[warning]']] });
+  fc.assert(law, { seed: seedOr(1), numRuns: 2_000, examples: [['a\n  ::warning::b'], ['<a>###[warning]']] });
 });
 
 test('JSON keeps its value', () => {

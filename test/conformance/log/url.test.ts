@@ -1,4 +1,5 @@
 /** The spellings of a store's URL, and what they say of TLS. */
+
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { storeTarget } from '../../../conformance/roles/log/stores/store-target.ts';
@@ -12,6 +13,7 @@ import type { Store } from '../../../kit/log/store.ts';
 import { readTls } from '../../../kit/log/tls.ts';
 import { type Environment, readUrl } from '../../../kit/log/url.ts';
 import type { Parsed } from '../../../model/input.ts';
+import { seedOr } from '../../search.ts';
 
 function valueIn<T>(read: Parsed<T>): T {
   if (!read.ok) throw new Error(read.problems[0]?.reason);
@@ -40,10 +42,13 @@ test.for<readonly [string, Store, string, Environment?]>([
 });
 
 const texts = fc.string({ minLength: 1, unit: 'grapheme' });
-property.prop([texts, texts, texts], { seed: 1 })('what was escaped is read as it was', (user, password, database) => {
-  const [u, p, d] = [user, password, database].map(encodeURIComponent);
-  expect(valueIn(readUrl(`postgres://${u}:${p}@a,b/${d}`, POSTGRES, {}))).toMatchObject({ user, password, database });
-});
+property.prop([texts, texts, texts], { seed: seedOr(1) })(
+  'what was escaped is read as it was',
+  (user, password, database) => {
+    const [u, p, d] = [user, password, database].map(encodeURIComponent);
+    expect(valueIn(readUrl(`postgres://${u}:${p}@a,b/${d}`, POSTGRES, {}))).toMatchObject({ user, password, database });
+  },
+);
 
 describe('TLS', () => {
   test.for<readonly [string, Store, string, Environment?]>([

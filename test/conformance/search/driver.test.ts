@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
 import { confirmed, Driver } from '../../../conformance/search/driver.ts';
+import { seedOr } from '../../search.ts';
 
 test('every piece of work is dealt to exactly one shard', () =>
   fc.assert(
@@ -9,7 +10,7 @@ test('every piece of work is dealt to exactly one shard', () =>
       const shards = Array.from({ length: of }, (_, index) => new Driver({ part: { index: index + 1, of } }));
       expect(shards.filter((each) => each.isMine(lot))).toHaveLength(1);
     }),
-    { seed: 1, numRuns: 30 },
+    { seed: seedOr(1), numRuns: 30 },
   ));
 
 test('work is done again until its result is final, and a damaged entry counts as absent', async () => {

@@ -1,4 +1,5 @@
 /** The laws of the tree search, against programs in memory that fast-check makes up. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type FaultName, type FaultSchedule, scheduleText } from '../../../conformance/search/faults.ts';
@@ -6,6 +7,7 @@ import { Injector } from '../../../conformance/search/injector.ts';
 import { type Played, playedSchema } from '../../../conformance/search/tree.ts';
 import { searchTree, type TreeOptions, type TreeResult } from '../../../conformance/search/tree-search.ts';
 import type { Journal } from '../../../sims/run/journal.ts';
+import { seedOr } from '../../search.ts';
 
 const MENU: readonly FaultName[] = ['reply-lost', 'request-lost', 'refused', 'kill-after'];
 
@@ -70,7 +72,7 @@ function journal(units = new Map<string, unknown>()): Journal {
 }
 
 const holds = <T>(inputs: fc.Arbitrary<T>, law: (input: T) => Promise<void>) =>
-  fc.assert(fc.asyncProperty(inputs, law), { seed: 16, numRuns: 10 });
+  fc.assert(fc.asyncProperty(inputs, law), { seed: seedOr(16), numRuns: 10 });
 
 describe('the tree search', () => {
   it('finds a bug exactly if some schedule of up to two faults has it, and reports a shortest one', () =>

@@ -1,4 +1,5 @@
 /** A bad system file names the line and the remedy, and starts nothing. */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { systemFile, systemOf } from '../../../conformance/roles/system/target.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { runConformance } from '../../../runs/library/conformance.ts';
+import { seedOr } from '../../search.ts';
 import { demoFile } from './systems.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-system-'));
@@ -87,7 +89,7 @@ test('no use of a name can be renamed without a refusal or a warning', () => {
         expect(target.ok ? systemOf(target.value).warnings : target.problems, use).not.toEqual([]);
       }
     }),
-    { seed: 1, numRuns: 5 },
+    { seed: seedOr(1), numRuns: 5 },
   );
 });
 

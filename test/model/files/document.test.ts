@@ -1,4 +1,5 @@
 /** A document is the same value in every form in which it can be saved; what is ambiguous or too large is refused with its cause. */
+
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { fc, test as law } from '@fast-check/vitest';
@@ -10,9 +11,10 @@ import { formatOf, readDocument } from '../../../model/files/document.ts';
 import { LIMITS, type Parsed, parsed } from '../../../model/input.ts';
 import { parseJson } from '../../../model/json/strict-json.ts';
 import { readWorkflowDocument } from '../../../model/saga/workflow-document.ts';
+import { seedOr } from '../../search.ts';
 import { commented, ENCODINGS, packedOnWindows } from '../saved-forms.ts';
 
-const SEEDED = { seed: 15, numRuns: 60 };
+const SEEDED = { seed: seedOr(15), numRuns: 60 };
 const example = (name: string): string => readFileSync(new URL(`../../../examples/${name}`, import.meta.url), 'utf8');
 const anyDocument = (file: string | Uint8Array) => readDocument(Buffer.from(file), { name: 'document', read: parsed });
 const said = (result: Parsed<unknown>): string =>
@@ -34,7 +36,7 @@ law.prop([objects, fc.constantFrom(...Object.values(ENCODINGS), packedOnWindows)
   },
 );
 
-law.prop([objects, fc.nat(), fc.constantFrom(...'{}[],:"\\/*\n 0-e'), fc.nat(2)], { seed: 15, numRuns: 300 })(
+law.prop([objects, fc.nat(), fc.constantFrom(...'{}[],:"\\/*\n 0-e'), fc.nat(2)], { seed: seedOr(15), numRuns: 300 })(
   'the strict scanner accepts no damaged text that JSON.parse refuses, and reads the same value',
   (value, place, inserted, removed) => {
     const text = JSON.stringify(value);

@@ -1,10 +1,12 @@
 /** A stream of objects is the same in every layout and encoding, wherever its chunks are cut; and times are read in any form. */
+
 import { fc, test as law } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { type JsonLine, JsonLines } from '../../../model/files/json-lines.ts';
 import { LineClock } from '../../../model/files/times.ts';
 import { parsed } from '../../../model/input.ts';
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
+import { seedOr } from '../../search.ts';
 import { seen } from '../../sims/recovery/journal-words.ts';
 import { ENCODINGS, LAYOUTS } from '../saved-forms.ts';
 
@@ -31,7 +33,7 @@ const lines = fc.array(line, { minLength: 1, maxLength: 4 });
 
 describe.each(Object.entries(LAYOUTS))('%s', (_, layout) => {
   law.prop([lines, fc.constantFrom(...Object.values(ENCODINGS)), fc.integer({ min: 1, max: 200 })], {
-    seed: 15,
+    seed: seedOr(15),
     numRuns: 40,
   })(
     'gives the objects that were written',
@@ -42,7 +44,7 @@ describe.each(Object.entries(LAYOUTS))('%s', (_, layout) => {
   );
 });
 
-law.prop([line, lines, fc.nat(), fc.integer({ min: 1, max: 200 })], { seed: 15, numRuns: 200 })(
+law.prop([line, lines, fc.nat(), fc.integer({ min: 1, max: 200 })], { seed: seedOr(15), numRuns: 200 })(
   'a line that is cut off anywhere is one problem, and takes no other line with it',
   (torn, others, place, chunkBytes) => {
     const whole = Buffer.from(JSON.stringify(torn));
@@ -72,7 +74,7 @@ describe('times', () => {
   const MS = 1_797_819_000_200;
   const timeOf = (at: JsonValue) => new LineClock().inMs({ at });
 
-  law.prop([fc.integer({ min: 946_684_800_000, max: 4_102_444_799_999 })], { seed: 15 })(
+  law.prop([fc.integer({ min: 946_684_800_000, max: 4_102_444_799_999 })], { seed: seedOr(15) })(
     'a date is the same in every unit',
     (ms) => {
       for (const at of [ms, ms / 1e3, ms * 1e3, ms * 1e6, String(ms), new Date(ms).toISOString()])

@@ -23,6 +23,7 @@ import { CHILD_STATES } from '../../../model/names.ts';
 import { addresseesOf, type Message } from '../../../model/outputs.ts';
 import { child, coordinator, gate, log } from '../../../model/plain/index.ts';
 import { prunedChart } from '../../../model/plain/pruned.ts';
+import { seedOr } from '../../search.ts';
 
 const { rules } = REFERENCE;
 const GATE = delegatorMachine(GATE_FAMILY.reference.rules, ANY_TASK);
@@ -145,7 +146,7 @@ describe('the coordinator', () => {
           reached.add(typeof value === 'string' ? value : String(Object.keys(value)));
         }
       }),
-      { seed: 1, numRuns: 200 },
+      { seed: seedOr(1), numRuns: 200 },
     );
     const ends = ['EFFECTUATED', 'ABORTED', 'SPLIT', 'CONTAINED', 'UNKNOWN', 'STALLED', 'IN_DOUBT', 'RECOVERING'];
     expect([...reached]).toEqual(expect.arrayContaining(ends));

@@ -1,4 +1,5 @@
 /** Streams, records and keys from files that were saved again. */
+
 import { createHash, generateKeyPairSync } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,6 +15,7 @@ import { streamInto } from '../../../runs/inputs/stream.ts';
 import { readRun } from '../../../runs/store/run-file.ts';
 import { commented, ENCODINGS, LAYOUTS, packedOnWindows } from '../../model/saved-forms.ts';
 import { anyRun } from '../../reports/formats/any-run.ts';
+import { seedOr } from '../../search.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-saved-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -49,7 +51,7 @@ describe('a stream', () => {
 const encodings = fc.constantFrom(...Object.values(ENCODINGS), packedOnWindows);
 const endedRuns = anyRun.filter(({ end }) => end !== null);
 
-law.prop([endedRuns, fc.constantFrom(...Object.values(LAYOUTS)), encodings], { seed: 15, numRuns: 30 })(
+law.prop([endedRuns, fc.constantFrom(...Object.values(LAYOUTS)), encodings], { seed: seedOr(15), numRuns: 30 })(
   'a record is the same in every layout and encoding, and is still refused if it was changed',
   (run, layout, encode) => {
     const lines = runLines(run);
