@@ -7,8 +7,7 @@ export {
   type TargetHost as SinkHost,
   type TargetObject,
   type TargetObject as InProcessSink,
-} from './conformance/process/targets/in-process.ts';
-export type { CreateParty, PartyObject, PartyReaction } from './conformance/roles/index.ts';
+} from './harness/process/targets/in-process.ts';
 export type { DecisionLog, Held, Register, Setting, Writer, Written } from './kit/contract/decision-log.ts';
 export * from './model/authoring.ts';
 export type { ClaimName } from './model/composite/claims.ts';
@@ -69,13 +68,14 @@ export { type Replayed, type ReplayOptions, replay } from './runs/library/replay
 export { type Simulated, type SimulateOptions, simulate, traceOfRun } from './runs/library/simulate.ts';
 export type { RoleName, TargetInput } from './runs/library/target.ts';
 export { type Verification, type VerifyOptions, verify } from './runs/library/verify.ts';
+export type { CreateParty, PartyObject, PartyReaction } from './runs/roles.ts';
+export { type Act, actSchema } from './sims/composite/act.ts';
+export { actOfDocument, profileOf } from './sims/composite/act-of-document.ts';
+export { SCENARIOS, type Scenario, scenarioSchema } from './sims/composite/scenario.ts';
 export { type Choices, SeededChoices, type Tape, TapeChoices } from './sims/run/choices.ts';
 export { cutAt } from './sims/run/run.ts';
 export type { System } from './sims/system.ts';
-export { type Act, actSchema } from './sims/systems/composite/act.ts';
-export { actOfDocument, profileOf } from './sims/systems/composite/act-of-document.ts';
-export { SCENARIOS, type Scenario, scenarioSchema } from './sims/systems/composite/scenario.ts';
 export { CompositeSystem } from './sims/systems/composite/system.ts';
 export { readAnyFailure, systemNamed } from './sims/systems/index.ts';
-export { TraceCheck } from './sims/traces/trace-check.ts';
+export { TraceCheck } from './sims/trace-checker/trace-check.ts';
 export { workerPool } from './sims/workers/worker-pool.ts';

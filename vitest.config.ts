@@ -1,4 +1,5 @@
 import { configDefaults, defineConfig } from 'vitest/config';
+import { SOURCE_FOLDERS } from './test/arrows.ts';
 
 const source = (path: string): string => new URL(path, import.meta.url).pathname;
 
@@ -48,9 +49,7 @@ export default defineConfig({
     /** The A2A SDK prints each card that it refuses. */
     silent: 'passed-only',
     coverage: {
-      include: ['model', 'properties', 'sims', 'io', 'kit', 'conformance', 'reports', 'runs', 'bin'].map(
-        (room) => `${room}/**`,
-      ),
+      include: SOURCE_FOLDERS.map((room) => `${room}/**`),
     },
   },
 });

@@ -1,9 +1,9 @@
 /** What the drafts say, for reports that quote them. */
 
-import { ruleNamed } from '../conformance/contract/rules.ts';
-import { ROLE_RULES } from '../conformance/roles/rules.ts';
+import { ruleNamed } from '../harness/contract/rules.ts';
 import { ambiguity, CLAUSES, isClauseId, mutationRow } from '../model/registry/index.ts';
 import { isPropertyId, property } from '../properties/registry.ts';
+import { ROLE_RULES } from './role-rules.ts';
 
 /** Undefined for what is neither a clause, a rule of the adapter contract, an ambiguity nor a mutation. */
 export function clauseText(id: string): string | undefined {

@@ -9,6 +9,9 @@ import type { Observation } from '../model/observation.ts';
 import { CompositeJudge as Judge } from '../properties/judge.ts';
 import * as properties from '../properties/property.ts';
 import { ALL_PROPERTIES } from '../properties/registry.ts';
+import type { Act } from '../sims/composite/act.ts';
+import { CompiledDraft as Compiled } from '../sims/composite/compiled-draft.ts';
+import type { Scenario } from '../sims/composite/scenario.ts';
 import type { CampaignPlan } from '../sims/run/campaign.ts';
 import * as failures from '../sims/run/failure.ts';
 import { readFailure as readFailureOf } from '../sims/run/failure-file.ts';
@@ -17,10 +20,7 @@ import type { RunJobs } from '../sims/run/run-jobs.ts';
 import * as search from '../sims/run/search.ts';
 import * as shrinking from '../sims/run/shrink.ts';
 import type { AnyScenario, System } from '../sims/system.ts';
-import type { Act } from '../sims/systems/composite/act.ts';
-import { CompiledDraft as Compiled } from '../sims/systems/composite/compiled-draft.ts';
 import { isRequired } from '../sims/systems/composite/required.ts';
-import type { Scenario } from '../sims/systems/composite/scenario.ts';
 import { COMPOSITE, CompositeSystem } from '../sims/systems/composite/system.ts';
 
 /** Members of a judgement that repeat one of its `readings`. */

@@ -1,6 +1,6 @@
 /** Errors that were thrown where no caller waits: in a timer of a sink that runs in this process, or in a case that has ended. */
 
-import type { Target } from '../conformance/process/targets/target.ts';
+import type { Target } from '../harness/process/targets/target.ts';
 import { CouldNotRun, NotApplicable } from '../io/could-not-run.ts';
 
 /** A process has one capture callback, which all runs share. */

@@ -38,7 +38,7 @@ await build({
     'bin/finality.ts',
     'runs/inputs/drafts/reading.ts',
     'sims/workers/worker.ts',
-    'conformance/roles/log/stores/sqlite-process.ts',
+    'conformance/log/stores/sqlite-process.ts',
   ],
   outdir: join(folder, 'bin'),
   entryNames: '[name]',
@@ -61,12 +61,12 @@ await build({
 /** Style and script of the pages that are reports. */
 const page = JSON.parse(readFileSync('reports/html/browser/bundle.json', 'utf8'));
 await build({ ...page, outdir: join(folder, 'bin', 'page') });
-cpSync('conformance/roles/effects/clock/library', join(folder, 'bin', 'clock'), { recursive: true });
+cpSync('effects/clock/library', join(folder, 'bin', 'clock'), { recursive: true });
 cpSync('io/power/supervisor', join(folder, 'bin', 'supervisor'), { recursive: true });
 if (isForTests)
   await build({
     ...options,
-    entryPoints: ['conformance/roles/sink/builtin.ts', 'conformance/process/targets/in-process.ts'],
+    entryPoints: ['conformance/sink/builtin.ts', 'harness/process/targets/in-process.ts'],
     outdir: join(folder, 'conformance'),
     entryNames: '[name]',
   });

@@ -5,9 +5,9 @@ import { MUTATIONS } from '../model/composite/mutations.ts';
 import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS } from '../model/registry/index.ts';
 import { PROPERTIES } from '../properties/registry.ts';
 import { DEFECTS } from '../sims/authors/defects.ts';
-import { CALM, namedBounds } from '../sims/systems/composite/explored/bounds.ts';
-import { EXPLORED_MUTANTS, type ExploredMutant } from '../sims/systems/composite/explored/mutants.ts';
-import { isJudgedByStep } from '../sims/systems/composite/explored/observer.ts';
+import { CALM, namedBounds } from '../sims/systems/composite/model-checked/bounds.ts';
+import { EXPLORED_MUTANTS, type ExploredMutant } from '../sims/systems/composite/model-checked/mutants.ts';
+import { isJudgedByStep } from '../sims/systems/composite/model-checked/observer.ts';
 import { EXPLORED_DIFFERENCES, SIMULATOR_HAS_MORE } from './explored-differences.ts';
 
 const BY_STEP: readonly string[] = PROPERTIES.filter(isJudgedByStep).map(({ id }) => id);
@@ -17,7 +17,7 @@ export function explorationPage(): string {
   return `${[
     '# Every schedule: how short a violation can be',
     '',
-    'Written by `npm run pages`; `test/sims/systems/composite/explored/mutants.slow.test.ts` explores every row and compares.',
+    'Written by `npm run pages`; `test/sims/systems/composite/model-checked/mutants.slow.test.ts` explores every row and compares.',
     '',
     `${EXPLORED_MUTANTS.length} mutations of the composite draft, each explored to the end over every schedule of two children (three for M-58, one optional`,
     'more for M-51), with only the faults in the row. The number is the length of the shortest schedule, in registry',

@@ -5,8 +5,8 @@
  */
 
 import type { ClauseId } from '../model/registry/index.ts';
-import type { CompositeBounds } from '../sims/systems/composite/explored/bounds.ts';
-import type { ExploredMutant } from '../sims/systems/composite/explored/mutants.ts';
+import type { CompositeBounds } from '../sims/systems/composite/model-checked/bounds.ts';
+import type { ExploredMutant } from '../sims/systems/composite/model-checked/mutants.ts';
 
 /** One step of a registry schedule: a party and its observation. */
 export interface RegistryStep {

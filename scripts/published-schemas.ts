@@ -1,12 +1,12 @@
 /** The JSON Schemas (draft 2020-12) that are published in `docs/`, by file name. */
 import * as z from 'zod';
-import { ROLE_FILES } from '../conformance/roles/index.ts';
 import { extensionJsonSchema } from '../model/delegation/extension.ts';
 import { traceJsonSchema } from '../model/observation.ts';
 import { workflowSchema } from '../model/saga/workflow-document.ts';
 import { recoveryJsonSchema, resultJsonSchema } from '../reports/index.ts';
+import { ROLE_FILES } from '../runs/roles.ts';
+import { scenarioSchema } from '../sims/composite/scenario.ts';
 import { failureSchemaOf } from '../sims/run/failure-file.ts';
-import { scenarioSchema } from '../sims/systems/composite/scenario.ts';
 import { COMPOSITE } from '../sims/systems/composite/system.ts';
 
 export function publishedSchemas(): Readonly<Record<string, object>> {

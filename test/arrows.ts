@@ -1,32 +1,28 @@
 /** The direction of imports, which the tidy test enforces. */
 
+const CORE = ['model', 'properties', 'sims'];
+const BELOW_HARNESS = [...CORE, 'io', 'kit'];
+const BELOW_RUNS = [...BELOW_HARNESS, 'harness', 'effects', 'conformance', 'reports'];
+
+/** The folders of the product's source. */
+export const SOURCE_FOLDERS: readonly string[] = [...BELOW_RUNS, 'runs', 'bin'];
+
 /** Which rooms a room may import values from, besides itself. */
 export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   model: [],
   properties: ['model'],
   sims: ['model', 'properties'],
+  reports: [],
   io: ['model'],
   kit: ['model', 'io'],
-  conformance: ['model', 'properties', 'sims', 'io', 'kit'],
-  reports: [],
-  runs: ['model', 'properties', 'sims', 'io', 'kit', 'conformance', 'reports', 'index'],
-  bin: ['model', 'properties', 'sims', 'io', 'kit', 'conformance', 'reports', 'runs', 'index'],
-  index: ['model', 'properties', 'sims', 'io', 'kit', 'conformance', 'reports', 'runs'],
-  scripts: ['model', 'properties', 'sims', 'io', 'kit', 'conformance', 'reports', 'runs', 'bin', 'index'],
-  test: [
-    'model',
-    'properties',
-    'sims',
-    'io',
-    'kit',
-    'conformance',
-    'reports',
-    'runs',
-    'bin',
-    'scripts',
-    'index',
-    'examples',
-  ],
+  harness: BELOW_HARNESS,
+  effects: [...BELOW_HARNESS, 'harness'],
+  conformance: [...BELOW_HARNESS, 'harness', 'effects'],
+  runs: [...BELOW_RUNS, 'index'],
+  index: [...BELOW_RUNS, 'runs'],
+  bin: [...SOURCE_FOLDERS, 'index'],
+  scripts: [...SOURCE_FOLDERS, 'index'],
+  test: [...SOURCE_FOLDERS, 'index', 'scripts', 'examples'],
 };
 
 /**
@@ -36,38 +32,42 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
 export const ARROWS_IN_SIMS: Readonly<Record<string, readonly string[]>> = {
   'system.ts': ['run'],
   run: ['system.ts'],
-  explorer: ['system.ts', 'run'],
-  proof: ['system.ts', 'run', 'explorer'],
-  open: ['system.ts', 'run', 'explorer'],
-  'systems/composite': ['system.ts', 'run', 'explorer', 'open', 'proof'],
-  'systems/delegation': ['system.ts', 'run', 'explorer', 'proof'],
-  'systems/protocol': ['system.ts', 'run', 'explorer', 'open', 'proof'],
-  timed: ['system.ts', 'run', 'explorer'],
-  'systems/saga': ['system.ts', 'run', 'explorer', 'timed'],
+  'model-checker': ['system.ts', 'run'],
+  prover: ['system.ts', 'run', 'model-checker'],
+  'generic-engine': ['system.ts', 'run', 'model-checker'],
+  composite: ['run'],
+  simulator: ['system.ts', 'run', 'composite'],
+  'systems/composite': ['system.ts', 'run', 'composite', 'simulator', 'model-checker', 'generic-engine', 'prover'],
+  'systems/delegation': ['system.ts', 'run', 'model-checker', 'prover'],
+  'systems/protocol': ['system.ts', 'run', 'model-checker', 'generic-engine', 'prover'],
+  timed: ['system.ts', 'run', 'model-checker'],
+  'systems/saga': ['system.ts', 'run', 'model-checker', 'timed'],
   'systems/index.ts': [
     'system.ts',
     'run',
-    'open',
+    'generic-engine',
     'systems/composite',
     'systems/delegation',
     'systems/protocol',
     'systems/saga',
   ],
-  party: ['run', 'open'],
-  traces: [],
-  recovery: ['traces'],
+  party: ['run', 'generic-engine'],
+  'trace-checker': [],
+  recovery: ['trace-checker'],
   authors: [
     'system.ts',
     'run',
-    'explorer',
-    'open',
+    'model-checker',
+    'generic-engine',
+    'composite',
+    'simulator',
     'systems/composite',
     'systems/delegation',
     'systems/protocol',
     'systems/saga',
     'workers',
   ],
-  workers: ['system.ts', 'run', 'authors', 'systems/index.ts', 'systems/composite'],
+  workers: ['system.ts', 'run', 'authors', 'composite', 'systems/index.ts', 'systems/composite'],
 };
 
 /** The part of `sims` that a file belongs to. */

@@ -7,22 +7,10 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { SOURCE_FOLDERS } from './arrows.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const SOURCES = [
-  'model',
-  'properties',
-  'sims',
-  'io',
-  'kit',
-  'conformance',
-  'reports',
-  'runs',
-  'bin',
-  'examples/a2a',
-  'examples/coordinator',
-  'examples/demo',
-];
+const SOURCES = [...SOURCE_FOLDERS, 'examples/a2a', 'examples/coordinator', 'examples/demo'];
 const FILES = ['index.ts', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json', 'scripts/build.mjs'];
 const BUILT = '.built-';
 /** Milliseconds after which a build of other sources is removed: no test that still uses it is running then. */

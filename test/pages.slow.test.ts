@@ -19,15 +19,15 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
   [
     'docs/sidecar.md',
     '',
-    'needs hooks and a decision log, and runs until it is stopped; test/vendor/sidecar.slow.test.ts has both',
+    'needs hooks and a decision log, and runs until it is stopped; test/kit/sidecar.slow.test.ts has both',
   ],
-  ['docs/operating.md', '', 'needs the package and free ports; test/vendor/operating.slow.test.ts runs it with both'],
+  ['docs/operating.md', '', 'needs the package and free ports; test/kit/operating.slow.test.ts runs it with both'],
   ['docs/systems.md', 'finality doctor', 'needs a system; test/conformance/system has files for ours'],
   ['docs/a2a.md', 'npm pkg', 'installs packages, which are there already'],
   ['docs/a2a-agents.md', 'finality doctor', 'needs an agent; docs/a2a.md runs the same commands with one of ours'],
   ['docs/delegator-contract.md', 'npm install', 'needs a delegator; docs/a2a.md runs the same command with ours'],
   ['docs/generated/findings.md', '', '.ci/full searches all findings anew'],
-  ['docs/authors.md', 'finality export promela', 'needs Spin and a C compiler; test/sims/explorer has them'],
+  ['docs/authors.md', 'finality export promela', 'needs Spin and a C compiler; test/sims/model-checker has them'],
 ];
 const isLeftOut = (page: string) => (commands: string) =>
   NOT_RUN.some(([of, start]) => of === page && commands.startsWith(start));

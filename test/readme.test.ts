@@ -3,7 +3,8 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { PURPOSE, WHICH_COMMAND } from '../bin/options/command-list.ts';
-import { TraceCheck } from '../sims/traces/trace-check.ts';
+import { TraceCheck } from '../sims/trace-checker/trace-check.ts';
+import { SOURCE_FOLDERS } from './arrows.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
@@ -79,14 +80,12 @@ describe('the indexes', () => {
 });
 
 describe('every folder of the code', () => {
-  const folders = ['model', 'properties', 'sims', 'io', 'kit', 'conformance', 'reports', 'runs', 'bin'].flatMap(
-    (top) => [
-      top,
-      ...readdirSync(join(root, top), { recursive: true, withFileTypes: true })
-        .filter((entry) => entry.isDirectory())
-        .map((entry) => relative(root, join(entry.parentPath, entry.name))),
-    ],
-  );
+  const folders = SOURCE_FOLDERS.flatMap((top) => [
+    top,
+    ...readdirSync(join(root, top), { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isDirectory())
+      .map((entry) => relative(root, join(entry.parentPath, entry.name))),
+  ]);
   it.each(folders)('%s says what lives there', (folder) => {
     expect(['README.md', 'index.ts'].some((name) => existsSync(join(root, folder, name)))).toBe(true);
   });
@@ -110,7 +109,7 @@ describe('every page', () => {
   it.each(pages)('%s names only files that exist', (page) => {
     const paths = [
       ...read(page).matchAll(
-        /`((?:model|properties|sims|io|kit|conformance|reports|runs|bin|test|docs|examples|scripts)\/[\w./-]*\.\w+)`/g,
+        /`((?:model|properties|sims|io|kit|harness|effects|conformance|reports|runs|bin|test|docs|examples|scripts)\/[\w./-]*\.\w+)`/g,
       ),
     ].map((match) => match[1] ?? '');
     for (const path of paths) expect(existsSync(join(root, path)), path).toBe(true);

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { SOURCE_FOLDERS } from './arrows.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
@@ -21,9 +22,7 @@ export function sources(): readonly Source[] {
   const listed = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' });
   return listed
     .split('\n')
-    .filter((path) =>
-      /^(index\.ts$|(model|properties|sims|io|kit|conformance|reports|runs|bin|test|scripts)\/)/.test(path),
-    )
+    .filter((path) => path === 'index.ts' || [...SOURCE_FOLDERS, 'test', 'scripts'].includes(room(path)))
     .filter((path) => /\.(ts|mts|mjs|js)$/.test(path) && existsSync(join(ROOT, path)))
     .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }));
 }
@@ -96,10 +95,10 @@ export function cycleThrough(source: Source, all: readonly Source[]): readonly s
 }
 
 /** It compiles an effects file into the binding that the sidecar hands to the kit. */
-const BINDS = 'conformance/roles/sink/hooks/file.ts';
+const BINDS = 'conformance/sink/hooks/file.ts';
 
 /** An effects file may describe the hooks of a sink, so they use its reader and its mock. The list of rules reads each role's. */
 export const isLent = (to: string, { path }: Source): boolean =>
   (to === BINDS && path.startsWith('runs/')) ||
-  path === 'conformance/roles/rules.ts' ||
-  (to.startsWith('conformance/roles/effects/') && path.startsWith('conformance/roles/sink/hooks/'));
+  path === 'runs/role-rules.ts' ||
+  (to.startsWith('effects/') && path.startsWith('conformance/sink/hooks/'));

@@ -13,8 +13,8 @@ const WALL_CLOCK = 'io/clock.ts';
 const AMBIENT_WATCH = 'model/machine/ambient.ts';
 
 /** A role under test has a folder, with its definition in `role.ts`. Other code reaches it through the list of roles. */
-const ROLE = /^conformance\/roles\/([^/]+)\//;
-const LIST_OF_ROLES = 'conformance/roles/index.ts';
+const ROLE = /^(conformance\/[^/]+|effects)\//;
+const LIST_OF_ROLES = 'runs/roles.ts';
 
 /** What `reports/` may import: what results look like, but not what makes a verdict. */
 const DESCRIBES_RESULTS = /^properties\/results\/(?!verdict\.).+\.ts$/;
@@ -22,7 +22,7 @@ const DESCRIBES_RESULTS = /^properties\/results\/(?!verdict\.).+\.ts$/;
 const SEEN_BY_REPORTS = /^(properties\/(results\/.+|property|lint\/finding)|model\/.+)\.ts$/;
 
 const NODE_MODULES: readonly { readonly where: RegExp; readonly what: RegExp }[] = [
-  { where: /^(io|kit|conformance|runs|bin|test|scripts)\//, what: /./ },
+  { where: /^(io|kit|harness|effects|conformance|runs|bin|test|scripts)\//, what: /./ },
   { where: /^sims\/(.+\/)?worker[^/]*\.(ts|mjs)$/, what: /./ },
   {
     where: /^(model\/(composite\/digest|json\/signature)|reports\/run\/seal|properties\/vectors\/composite)\.ts$/,
@@ -34,16 +34,16 @@ const NODE_MODULES: readonly { readonly where: RegExp; readonly what: RegExp }[]
 /** Files outside the model that may name a type of XState: where a table's events are looked up. */
 const XSTATE_TYPES: readonly string[] = [
   'scripts/machine-pictures.ts',
-  'sims/systems/composite/compiled-draft.ts',
-  'sims/explorer/assembly.ts',
-  'sims/explorer/rows.ts',
-  'sims/systems/composite/simulator/narration.ts',
-  'sims/systems/composite/simulator/wiring.ts',
+  'sims/composite/compiled-draft.ts',
+  'sims/model-checker/assembly.ts',
+  'sims/model-checker/rows.ts',
+  'sims/simulator/narration.ts',
+  'sims/simulator/wiring.ts',
 ];
 
 /** Files that may be longer than 400 lines, each with its reason. */
 const LONG: Readonly<Record<string, string>> = {
-  'sims/systems/composite/simulator/simulator.ts': 'the hot loop stays in one file',
+  'sims/simulator/simulator.ts': 'the hot loop stays in one file',
   'model/registry/ambiguities-composite.ts': 'data: one field a line',
   'model/registry/saga.ts': 'data: one field a line',
 };
@@ -107,7 +107,9 @@ const RULES: readonly Rule[] = [
       file('reports/a.ts', `import { registrySteps } from '../properties/registry-steps.ts';`),
       file('reports/a.ts', `import { propertyVerdict } from '../properties/results/verdict.ts';`),
       file('reports/a.ts', `import type { Run } from '../sims/run/run.ts';`),
-      file('kit/a.ts', `import type { Spec } from '../conformance/roles/effects/file/spec.ts';`),
+      file('kit/a.ts', `import type { Spec } from '../effects/file/spec.ts';`),
+      file('harness/a.ts', `import { EFFECTS } from '../effects/role.ts';`),
+      file('effects/a.ts', `import { SINK } from '../conformance/sink/role.ts';`),
       file('bin/a.ts', `import { ACT } from '../test/sims/fixture.ts';`),
       file('index.ts', `export * from './test/sims/fixture.ts';`),
     ],
@@ -132,8 +134,8 @@ const RULES: readonly Rule[] = [
     },
     offenders: [
       file('sims/run/a.ts', `import { COMPOSITE } from '../systems/composite/system.ts';`),
-      file('sims/explorer/a.ts', `import type { Act } from '../systems/composite/act.ts';`),
-      file('sims/systems/delegation/a.ts', `import { Simulator } from '../composite/simulator/simulator.ts';`),
+      file('sims/model-checker/a.ts', `import type { Act } from '../composite/act.ts';`),
+      file('sims/systems/delegation/a.ts', `import { Simulator } from '../../simulator/simulator.ts';`),
       file('sims/new/a.ts', `import { runTape } from '../run/run.ts';`),
     ],
     fine: [file('sims/systems/protocol/a.ts', `import { runTape } from '../../run/run.ts';`)],
@@ -148,22 +150,23 @@ const RULES: readonly Rule[] = [
             const to = target(source, each);
             const role = ROLE.exec(to ?? '')?.[1];
             if (to === undefined || role === undefined || ROLE.exec(source.path)?.[1] === role) return [];
-            const isListed = source.path === LIST_OF_ROLES && to.endsWith(`/${role}/role.ts`);
+            const isListed = source.path === LIST_OF_ROLES && to === `${role}/role.ts`;
             return isListed || isLent(to, source) ? [] : [`imports ${to}`];
           }),
     offenders: [
-      file('conformance/runner/suite.ts', `import { CASES } from '../roles/sink/cases/index.ts';`),
-      file('conformance/process/wire/peer.ts', `import type { Rule } from '../../roles/sink/contract/rules.ts';`),
-      file('conformance/roles/index.ts', `import { CASES } from './sink/cases/index.ts';`),
-      file('conformance/roles/log/role.ts', `import { Trial } from '../sink/trial.ts';`),
-      file('bin/commands/list.ts', `import { CASES } from '../../conformance/roles/sink/cases/index.ts';`),
-      file('bin/commands/test.ts', `import { SINK } from '../../conformance/roles/sink/role.ts';`),
-      file('scripts/a.ts', `const cases = await import('../conformance/roles/sink/cases/index.ts');`),
+      file('harness/runner/suite.ts', `import { CASES } from '../../conformance/sink/cases/index.ts';`),
+      file('harness/process/wire/peer.ts', `import type { Rule } from '../../../conformance/sink/contract/rules.ts';`),
+      file('runs/roles.ts', `import { CASES } from '../conformance/sink/cases/index.ts';`),
+      file('conformance/log/role.ts', `import { Trial } from '../sink/trial.ts';`),
+      file('conformance/saga/a.ts', `import { routeOf } from '../../effects/file/spec.ts';`),
+      file('bin/commands/list.ts', `import { CASES } from '../../conformance/sink/cases/index.ts';`),
+      file('bin/commands/test.ts', `import { SINK } from '../../conformance/sink/role.ts';`),
+      file('scripts/a.ts', `const cases = await import('../conformance/sink/cases/index.ts');`),
     ],
     fine: [
-      file('conformance/roles/index.ts', `import { SINK } from './sink/role.ts';`),
-      file('conformance/roles/sink/trial.ts', `import { Service } from '../../played/service.ts';`),
-      file('bin/commands/list.ts', `import { ROLES } from '../../conformance/roles/index.ts';`),
+      file('runs/roles.ts', `import { SINK } from '../conformance/sink/role.ts';`),
+      file('conformance/sink/trial.ts', `import { Service } from '../../harness/played/service.ts';`),
+      file('bin/commands/list.ts', `import { ROLES } from '../../runs/roles.ts';`),
     ],
   },
   {
@@ -196,10 +199,10 @@ const RULES: readonly Rule[] = [
         .map(({ from }) => `imports ${from}`),
     offenders: [
       file('sims/a.ts', `import type { EventObject } from 'xstate';`),
-      file('sims/systems/composite/compiled-draft.ts', `import { transition } from 'xstate';`),
+      file('sims/composite/compiled-draft.ts', `import { transition } from 'xstate';`),
       file('properties/a.ts', `import { setup } from 'xstate';`),
     ],
-    fine: [file('sims/systems/composite/compiled-draft.ts', `import type { EventObject } from 'xstate';`)],
+    fine: [file('sims/composite/compiled-draft.ts', `import type { EventObject } from 'xstate';`)],
   },
   {
     name: 'zod is imported as a namespace',
@@ -234,7 +237,7 @@ const RULES: readonly Rule[] = [
     offenders: [
       file('model/composite/digest.ts', `import { readFileSync } from 'node:fs';`),
       file('model/composite/child.ts', `import { createHash } from 'node:crypto';`),
-      file('sims/systems/composite/simulator/simulator.ts', `import { performance } from 'node:perf_hooks';`),
+      file('sims/simulator/simulator.ts', `import { performance } from 'node:perf_hooks';`),
       file('reports/a.ts', `import 'node:fs';`),
     ],
     fine: [

@@ -12,7 +12,7 @@ import { inSlices } from '../../runs/library/work.ts';
 import { headerOf, OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
 import type { Pair } from '../../sims/authors/compared-scenes.ts';
 import { comparingSystems } from '../../sims/authors/compared-systems.ts';
-import type { OpenSystem } from '../../sims/open/system.ts';
+import type { OpenSystem } from '../../sims/generic-engine/system.ts';
 import { attended } from '../output/attended.ts';
 import { conclude, type Output } from '../output/conclude.ts';
 import { note, paint } from '../output/terminal.ts';

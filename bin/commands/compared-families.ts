@@ -16,7 +16,7 @@ import {
   settingsOfWorkflow,
   usualSagaSettings,
 } from '../../sims/authors/family-settings.ts';
-import type { Provable } from '../../sims/proof/proving.ts';
+import type { Provable } from '../../sims/prover/proving.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
 
 interface Compared {

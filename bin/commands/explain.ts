@@ -1,8 +1,6 @@
 /** `finality explain ID`: what a clause, ambiguity, mutation, control or property says, and what here stands for it. */
 import { Command } from 'commander';
-import type { Role } from '../../conformance/role.ts';
-import { ROLES } from '../../conformance/roles/index.ts';
-import { ROLE_RULES } from '../../conformance/roles/rules.ts';
+import type { Role } from '../../harness/role.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
 import { DELEGATION_MUTATIONS, delegationMutation } from '../../model/delegation/mutations.ts';
 import {
@@ -23,6 +21,8 @@ import { LINT_RULES } from '../../properties/lint/index.ts';
 import { WORKFLOW_RULES } from '../../properties/lint/workflow/index.ts';
 import { ALL_PROPERTIES, isPropertyId, property } from '../../properties/registry.ts';
 import { usageError } from '../../runs/input-error.ts';
+import { ROLE_RULES } from '../../runs/role-rules.ts';
+import { ROLES } from '../../runs/roles.ts';
 import { print } from '../output/terminal.ts';
 
 interface Explanation {

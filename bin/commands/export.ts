@@ -11,11 +11,11 @@ import { InputError, usageError } from '../../runs/input-error.ts';
 import { tunedDraftFrom } from '../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { boundsFrom, type ExplorationOptions, exploredAct } from '../../runs/inputs/exploration.ts';
-import { promela } from '../../sims/explorer/export/promela.ts';
-import { compositeAssembly } from '../../sims/systems/composite/explored/assembly.ts';
-import { isJudgedByStep } from '../../sims/systems/composite/explored/observer.ts';
-import { itfOf } from '../../sims/traces/itf.ts';
-import { TraceReader } from '../../sims/traces/trace-reader.ts';
+import { promela } from '../../sims/model-checker/export/promela.ts';
+import { compositeAssembly } from '../../sims/systems/composite/model-checked/assembly.ts';
+import { isJudgedByStep } from '../../sims/systems/composite/model-checked/observer.ts';
+import { itfOf } from '../../sims/trace-checker/itf.ts';
+import { TraceReader } from '../../sims/trace-checker/trace-reader.ts';
 import { ALLOWANCE_HELP, withExploration } from '../options/exploration-options.ts';
 import { print } from '../output/terminal.ts';
 

@@ -1,10 +1,10 @@
 /** `finality init party LANGUAGE`: writes a skeleton that speaks the wire, with the events and fields of a role. */
 import { existsSync, writeFileSync } from 'node:fs';
-import { PARTY } from '../../conformance/roles/index.ts';
 import { quoted, withOptions } from '../../reports/index.ts';
 import { systemReason } from '../../runs/files.ts';
 import { badInput, usageError } from '../../runs/input-error.ts';
 import { type SystemOptions, systemGiven, testedRoleOf } from '../../runs/inputs/tested-role.ts';
+import { PARTY } from '../../runs/roles.ts';
 import { print } from '../output/terminal.ts';
 
 export function initParty(name: string | undefined, given: string | undefined, options: SystemOptions): void {

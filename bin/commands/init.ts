@@ -2,11 +2,11 @@
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Command } from 'commander';
-import { DEFAULT_ROLE, ROLES } from '../../conformance/roles/index.ts';
 import { badInput, usageError } from '../../runs/input-error.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
 import type { SystemOptions } from '../../runs/inputs/tested-role.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
+import { DEFAULT_ROLE, ROLES } from '../../runs/roles.ts';
 import { roleIn } from '../options/role.ts';
 import { print } from '../output/terminal.ts';
 import { initParty } from './init-party.ts';

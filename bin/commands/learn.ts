@@ -1,7 +1,6 @@
 /** `finality learn`: watches a program or reads a recording of it, and prints a draft of its effects file. */
 
 import { Command } from 'commander';
-import { EFFECTS, type EffectsFile } from '../../conformance/roles/index.ts';
 import { LIMITS, type Parsed, parsed } from '../../model/input.ts';
 import { EXIT } from '../../runs/exit.ts';
 import { isDocumentName, readBytes, shownName } from '../../runs/files.ts';
@@ -9,6 +8,7 @@ import { badInput, orThrow, usageError } from '../../runs/input-error.ts';
 import { kindOf } from '../../runs/inputs/document-file.ts';
 import { integerFrom } from '../../runs/inputs/documents.ts';
 import { type Containment, containment, specFrom } from '../../runs/library/effects.ts';
+import { EFFECTS, type EffectsFile } from '../../runs/roles.ts';
 import { concealing } from '../../runs/secrets.ts';
 import { attended } from '../output/attended.ts';
 import { note, print } from '../output/terminal.ts';

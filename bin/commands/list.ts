@@ -1,6 +1,5 @@
 /** `finality list WHAT`: the project's tables, as they are in the code. */
 import { Command } from 'commander';
-import { ROLES } from '../../conformance/roles/index.ts';
 import { BINDING_MUTATIONS } from '../../model/composite/binding-mutations.ts';
 import { CLAIM_NAMES, CLAIMS } from '../../model/composite/claims.ts';
 import { REFERENCE } from '../../model/composite/draft.ts';
@@ -17,9 +16,10 @@ import { WORKFLOW_RULES } from '../../properties/lint/workflow/index.ts';
 import { ALL_PROPERTIES, PROPERTIES } from '../../properties/registry.ts';
 import { tableText } from '../../reports/index.ts';
 import { usageError } from '../../runs/input-error.ts';
-import { formOf } from '../../sims/systems/composite/explored/allowances.ts';
-import { MISHAPS, notSimulated } from '../../sims/systems/composite/mishaps.ts';
-import { SCENARIOS } from '../../sims/systems/composite/scenario.ts';
+import { ROLES } from '../../runs/roles.ts';
+import { MISHAPS, notSimulated } from '../../sims/composite/mishaps.ts';
+import { SCENARIOS } from '../../sims/composite/scenario.ts';
+import { formOf } from '../../sims/systems/composite/model-checked/allowances.ts';
 import { WITNESSES } from '../../sims/systems/composite/witnesses.ts';
 import { DELEGATION_FAULT_CLASSES, DELEGATION_SCENARIOS } from '../../sims/systems/delegation/scenario.ts';
 import { print } from '../output/terminal.ts';

@@ -20,9 +20,9 @@ import {
   OMISSION_PROPERTIES,
   omissionRows,
 } from '../../sims/authors/omissions.ts';
+import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
-import { plainAct } from '../../sims/systems/composite/explored/scene.ts';
-import { MAIN_SCENARIOS } from '../../sims/systems/composite/scenario.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { elsewhere, idsFrom } from '../options/row-ids.ts';
 import { typed, withReporting, withWorkers } from '../options/shared-options.ts';

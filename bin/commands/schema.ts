@@ -1,11 +1,11 @@
 /** `finality schema WHAT`: the JSON Schemas of formats and contracts, as they are in the code. */
 import { Command } from 'commander';
 import * as z from 'zod';
-import { ROLE_FILES, ROLES } from '../../conformance/roles/index.ts';
 import { adapterSchemas } from '../../kit/contract/adapter-schemas.ts';
 import { traceJsonSchema } from '../../model/observation.ts';
 import { baselineSchema, policySchema, recoveryJsonSchema, resultJsonSchema } from '../../reports/index.ts';
 import { usageError } from '../../runs/input-error.ts';
+import { ROLE_FILES, ROLES } from '../../runs/roles.ts';
 import { print } from '../output/terminal.ts';
 
 const SCHEMAS: Readonly<Record<string, () => object>> = {

@@ -1,6 +1,6 @@
 /** `finality test [ROLE] TARGET`: tests a real implementation; the harness plays all other parties. */
 import { Command, Help, Option } from 'commander';
-import { SEARCH_DEFAULTS } from '../../conformance/runner/search-record.ts';
+import { SEARCH_DEFAULTS } from '../../harness/runner/search-record.ts';
 import { oneLine } from '../../reports/index.ts';
 import { FAILURES } from '../../runs/files.ts';
 import { usageError } from '../../runs/input-error.ts';

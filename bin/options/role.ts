@@ -1,8 +1,8 @@
 /** The role that `finality test`, `doctor` and `init` are about: their first word, or `sink` if that names no role. */
-import type { Role } from '../../conformance/role.ts';
-import { DEFAULT_ROLE, roleNamed } from '../../conformance/roles/index.ts';
+import type { Role } from '../../harness/role.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { ROLE_NAMES } from '../../runs/library/target.ts';
+import { DEFAULT_ROLE, roleNamed } from '../../runs/roles.ts';
 
 /** `what`: names of the other words, the last of which may be absent if `isLastOptional`. */
 export function roleIn(

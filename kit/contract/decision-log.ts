@@ -1,6 +1,6 @@
 /**
  * A decision log as the harness asks one: a write-once register for each composite (CEF-LOG-01). Stores, and logs in
- * TypeScript, are put behind this interface; logs in other languages answer the same over the wire (`../roles/log/contract/`).
+ * TypeScript, are put behind this interface; logs in other languages answer the same over the wire (`conformance/log/contract/`).
  */
 import type { Decision } from '../../model/names.ts';
 

@@ -1,5 +1,5 @@
 /**
- * What a sink is asked and what it answers, as zod schemas. `../../../contract/` has what every role may call. The tables
+ * What a sink is asked and what it answers, as zod schemas. `harness/contract/` has what every role may call. The tables
  * of states and codes are in `docs/vendors.md`.
  */
 

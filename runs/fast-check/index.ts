@@ -5,11 +5,11 @@
 import type { DelegationPropertyName } from '../../model/delegation/property-names.ts';
 import type { SagaPropertyName } from '../../model/saga/property-names.ts';
 import type { CompositePropertyId } from '../../properties/property.ts';
-import type { OpenScenario } from '../../sims/open/scenario.ts';
-import { OPEN } from '../../sims/open/system.ts';
+import type { Scenario } from '../../sims/composite/scenario.ts';
+import type { OpenScenario } from '../../sims/generic-engine/scenario.ts';
+import { OPEN } from '../../sims/generic-engine/system.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { AnyScenario } from '../../sims/system.ts';
-import type { Scenario } from '../../sims/systems/composite/scenario.ts';
 import { COMPOSITE } from '../../sims/systems/composite/system.ts';
 import type { DelegationScenario } from '../../sims/systems/delegation/scenario.ts';
 import { DELEGATION } from '../../sims/systems/delegation/system.ts';

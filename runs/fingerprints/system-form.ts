@@ -9,7 +9,7 @@ import { usualCapacity } from '../../model/system/model.ts';
 import { idsOf } from '../../model/system/roles.ts';
 import { SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
-import { OpenSystem } from '../../sims/open/system.ts';
+import { OpenSystem } from '../../sims/generic-engine/system.ts';
 import type { ReadPlan } from '../../sims/run/plan.ts';
 import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { isDocumentName } from '../files.ts';

@@ -4,8 +4,8 @@ import type { CompositeDocument } from '../../model/composite/composite-document
 import { type Draft, REFERENCE } from '../../model/composite/draft.ts';
 import { lint } from '../../properties/lint/index.ts';
 import type { LintResult } from '../../properties/results/result.ts';
-import type { Act } from '../../sims/systems/composite/act.ts';
-import { actOfDocument, profileOf } from '../../sims/systems/composite/act-of-document.ts';
+import type { Act } from '../../sims/composite/act.ts';
+import { actOfDocument, profileOf } from '../../sims/composite/act-of-document.ts';
 import { EXIT } from '../exit.ts';
 import { InputError } from '../input-error.ts';
 import { notice } from '../notices.ts';

@@ -2,16 +2,16 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';
-import { readSchedule, type SavedSchedule, type Searchable } from '../../conformance/search/saved.ts';
+import { readSchedule, type SavedSchedule, type Searchable } from '../../harness/search/saved.ts';
 import { type CompositeDocument, readCompositeDocument } from '../../model/composite/composite-document.ts';
 import { type Draft, parseDraft, switchesWithoutEffect, underProfile } from '../../model/composite/draft.ts';
 import { bySchema } from '../../model/files/document.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { isPropertyId } from '../../properties/registry.ts';
+import { faultsFrom, readScenario, type Scenario } from '../../sims/composite/scenario.ts';
 import type { CorpusSchedule } from '../../sims/run/corpus.ts';
 import { type Part, partFrom } from '../../sims/run/parts.ts';
 import type { System } from '../../sims/system.ts';
-import { faultsFrom, readScenario, type Scenario } from '../../sims/systems/composite/scenario.ts';
 import { readAnyFailure, systemNamed } from '../../sims/systems/index.ts';
 import { EXIT } from '../exit.ts';
 import { isDocumentName, readBytes, shownName, systemReason } from '../files.ts';

@@ -1,9 +1,9 @@
 /** The act and the bounds of an exploration, from its options. */
 import type { Draft } from '../../model/composite/draft.ts';
-import { type Act, resized } from '../../sims/systems/composite/act.ts';
-import { allowedFrom, boundFrom, formOf } from '../../sims/systems/composite/explored/allowances.ts';
-import { CALM, type CompositeBounds } from '../../sims/systems/composite/explored/bounds.ts';
-import { EXPLORED } from '../../sims/systems/composite/mishaps.ts';
+import { type Act, resized } from '../../sims/composite/act.ts';
+import { EXPLORED } from '../../sims/composite/mishaps.ts';
+import { allowedFrom, boundFrom, formOf } from '../../sims/systems/composite/model-checked/allowances.ts';
+import { CALM, type CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { EXIT } from '../exit.ts';
 import { InputError, usageError } from '../input-error.ts';
 import { compositeFrom, type ReadingOptions } from './composite-file.ts';

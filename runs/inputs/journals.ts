@@ -4,7 +4,7 @@ import type { Recovery } from '../../properties/results/recovery.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
 import { Journal } from '../../sims/recovery/journal.ts';
 import { type RecoveryQuestion, recoveryOf } from '../../sims/recovery/recovery.ts';
-import { TraceCheck, type TraceCheckOptions } from '../../sims/traces/trace-check.ts';
+import { TraceCheck, type TraceCheckOptions } from '../../sims/trace-checker/trace-check.ts';
 import { shownName } from '../files.ts';
 import { orThrow } from '../input-error.ts';
 import { notice } from '../notices.ts';

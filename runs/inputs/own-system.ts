@@ -7,7 +7,7 @@ import type { SystemDefinition } from '../../model/system/definition.ts';
 import type { Model } from '../../model/system/model.ts';
 import { systemPieces } from '../../model/system/pieces.ts';
 import { isSystem, readSystem, systemModel } from '../../model/system/system-model.ts';
-import { OpenSystem } from '../../sims/open/system.ts';
+import { OpenSystem } from '../../sims/generic-engine/system.ts';
 import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { isDocumentName, readBytes } from '../files.ts';
 import { orThrow } from '../input-error.ts';

@@ -1,19 +1,19 @@
 /** Reads a failure file that `finality explore` wrote, with the draft that it is to be judged under. */
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
-import type { Explorable } from '../../sims/explorer/explorable.ts';
-import { type SavedWalk, savedWalkSchema, WALK_FORMAT } from '../../sims/explorer/saved-walk.ts';
-import { OpenSystem } from '../../sims/open/system.ts';
+import { misfitOf } from '../../sims/composite/act.ts';
+import { OpenSystem } from '../../sims/generic-engine/system.ts';
+import type { Explorable } from '../../sims/model-checker/explorable.ts';
+import { type SavedWalk, savedWalkSchema, WALK_FORMAT } from '../../sims/model-checker/saved-walk.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { System } from '../../sims/system.ts';
-import { misfitOf } from '../../sims/systems/composite/act.ts';
+import { systemOfSaved } from '../../sims/systems/composite/generic/searches.ts';
+import { OpenCompositeSystem } from '../../sims/systems/composite/generic/system.ts';
 import {
   compositeBounds,
   compositeExplorable,
   compositeSettingSchema,
-} from '../../sims/systems/composite/explored/explorable.ts';
-import { systemOfSaved } from '../../sims/systems/composite/open/searches.ts';
-import { OpenCompositeSystem } from '../../sims/systems/composite/open/system.ts';
+} from '../../sims/systems/composite/model-checked/explorable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { protocolExplorable, protocolSettingSchema } from '../../sims/systems/protocol/explorable.ts';
 import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';

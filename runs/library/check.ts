@@ -6,7 +6,7 @@ import { PROPERTY_IDS, type PropertyId } from '../../properties/property.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
 import { traceText, withOptions } from '../../reports/index.ts';
-import type { TraceCheckOptions } from '../../sims/traces/trace-check.ts';
+import type { TraceCheckOptions } from '../../sims/trace-checker/trace-check.ts';
 import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { usageError } from '../input-error.ts';
 import { choiceFrom, draftFrom } from '../inputs/documents.ts';

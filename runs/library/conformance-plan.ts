@@ -1,7 +1,7 @@
 /** The options of a conformance run, and what they ask for: its plan, and the header of its record. */
-import type { Role } from '../../conformance/role.ts';
-import type { TestPlan } from '../../conformance/runner/plan.ts';
-import { SEARCH_DEFAULTS } from '../../conformance/runner/search-record.ts';
+import type { Role } from '../../harness/role.ts';
+import type { TestPlan } from '../../harness/runner/plan.ts';
+import { SEARCH_DEFAULTS } from '../../harness/runner/search-record.ts';
 import type { Effort } from '../../properties/results/effort.ts';
 import type { ConformanceLevel } from '../../properties/results/result.ts';
 import type { RunHeader } from '../../reports/index.ts';

@@ -2,10 +2,10 @@
 
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import type { Target } from '../../conformance/process/targets/target.ts';
-import { searchIn } from '../../conformance/runner/plan.ts';
-import { runSuite, type SuiteOptions } from '../../conformance/runner/suite.ts';
-import { type NamedSchedule, savedSchedules } from '../../conformance/search/saved.ts';
+import type { Target } from '../../harness/process/targets/target.ts';
+import { searchIn } from '../../harness/runner/plan.ts';
+import { runSuite, type SuiteOptions } from '../../harness/runner/suite.ts';
+import { type NamedSchedule, savedSchedules } from '../../harness/search/saved.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { withOptions } from '../../reports/index.ts';
 import { FAILURES } from '../files.ts';

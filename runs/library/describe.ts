@@ -1,7 +1,7 @@
 /** A suite as tests of a test runner: each test runs one case, so the runner can select, time and report it. */
-import { isWanted } from '../../conformance/case-row.ts';
-import { type CreateTarget, inProcessTarget } from '../../conformance/process/targets/in-process.ts';
-import type { Target } from '../../conformance/process/targets/target.ts';
+import { isWanted } from '../../harness/case-row.ts';
+import { type CreateTarget, inProcessTarget } from '../../harness/process/targets/in-process.ts';
+import type { Target } from '../../harness/process/targets/target.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
 import { runConformance } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';

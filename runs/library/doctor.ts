@@ -1,11 +1,12 @@
 /** The handshake and one simple run with a target, and what to change if they do not work. */
-import { PARTY } from '../../conformance/roles/index.ts';
-import { examine } from '../../conformance/runner/doctor.ts';
+
+import { examine } from '../../harness/runner/doctor.ts';
 import type { CheckupResult } from '../../properties/results/result.ts';
 import { checkupText, PLAIN, standingAfter } from '../../reports/index.ts';
 import { EXIT } from '../exit.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
 import { type SystemOptions, systemGiven, testedRoleOf } from '../inputs/tested-role.ts';
+import { PARTY } from '../roles.ts';
 import { VERSION } from '../version.ts';
 import { refuseIdle } from './given.ts';
 import type { Control, Outcome, ReportOptions } from './outcome.ts';

@@ -1,13 +1,6 @@
 /** Tests a program as it is: the search over the faults at its calls, as an effects file describes them. */
 
 import { dirname, resolve } from 'node:path';
-import {
-  EFFECTS,
-  type EffectsPlan,
-  type EffectsResult,
-  type EffectsSpec,
-  type SavedFailure,
-} from '../../conformance/roles/index.ts';
 import { bySchema } from '../../model/files/document.ts';
 import { nearestText } from '../../model/nearest-name.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
@@ -20,6 +13,7 @@ import { InputError, orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, filesOf, integerFrom } from '../inputs/documents.ts';
 import { notice } from '../notices.ts';
+import { EFFECTS, type EffectsPlan, type EffectsResult, type EffectsSpec, type SavedFailure } from '../roles.ts';
 import { concealing } from '../secrets.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';

@@ -1,5 +1,5 @@
 /** Checks a recorded log against the machines of a system. */
-import { PARTY } from '../../conformance/roles/index.ts';
+
 import { Lines } from '../../io/lines.ts';
 import { parsed } from '../../model/input.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
@@ -8,6 +8,7 @@ import { badInput, orThrow } from '../input-error.ts';
 import { withoutSecrets } from '../inputs/recorded.ts';
 import { streamInto } from '../inputs/stream.ts';
 import { type SystemOptions, systemGiven, testedRoleOf } from '../inputs/tested-role.ts';
+import { PARTY } from '../roles.ts';
 import { concealing } from '../secrets.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';

@@ -1,6 +1,5 @@
 /** Tests a real program against a role of the user's own system. */
 import { dirname, join, resolve } from 'node:path';
-import { type CreateParty, PARTY, type PartyObject, type PartyResult } from '../../conformance/roles/index.ts';
 import { bySchema } from '../../model/files/document.ts';
 import type { Effort } from '../../properties/results/effort.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
@@ -15,6 +14,7 @@ import { badInput } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
 import { type GivenSystem, type SystemOptions, systemGiven, testedRoleOf } from '../inputs/tested-role.ts';
+import { type CreateParty, PARTY, type PartyObject, type PartyResult } from '../roles.ts';
 import { headerOf, type OpenRun } from '../store/open-run.ts';
 import { refuseOverwriting, written } from '../store/results.ts';
 import { VERSION } from '../version.ts';

@@ -4,10 +4,10 @@ import { SEEDED_RUNS } from '../../properties/results/effort.ts';
 import type { ProofResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { proofText } from '../../reports/index.ts';
-import type { FoundTrace } from '../../sims/explorer/verified.ts';
-import { narrowed, type Provable, proving } from '../../sims/proof/proving.ts';
-import type { CompositeBounds } from '../../sims/systems/composite/explored/bounds.ts';
-import { plainAct } from '../../sims/systems/composite/explored/scene.ts';
+import type { FoundTrace } from '../../sims/model-checker/verified.ts';
+import { narrowed, type Provable, proving } from '../../sims/prover/proving.ts';
+import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
 import {
   defaultFaults,
   eachUpTo,

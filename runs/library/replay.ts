@@ -3,8 +3,8 @@ import { type InputProblem, type Parsed, parsed, refused } from '../../model/inp
 import type { Observation } from '../../model/observation.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
 import { PLAIN, recordedText, replayText } from '../../reports/index.ts';
-import { replayedWalk } from '../../sims/explorer/replayed-walk.ts';
-import { replayedOpenWalk } from '../../sims/open/replayed-walk.ts';
+import { replayedOpenWalk } from '../../sims/generic-engine/replayed-walk.ts';
+import { replayedWalk } from '../../sims/model-checker/replayed-walk.ts';
 import { failureMembers, judgeReplay, replayResult } from '../../sims/run/failure.ts';
 import { runTape } from '../../sims/run/run.ts';
 import { traceLines } from '../../sims/run/trace-lines.ts';

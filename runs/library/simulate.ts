@@ -3,7 +3,7 @@
 import { SystemRefused } from '../../model/system/model.ts';
 import type { CampaignResult } from '../../properties/results/result.ts';
 import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
-import { OpenSystem } from '../../sims/open/system.ts';
+import { OpenSystem } from '../../sims/generic-engine/system.ts';
 import { journaled } from '../../sims/run/block-journal.ts';
 import { type FailingRun, scenarioOf } from '../../sims/run/campaign.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';

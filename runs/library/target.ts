@@ -1,22 +1,22 @@
 /** A role by its name, and a target that is opened for one run and leaves no process or folder behind. */
 
-import type { HttpCommands } from '../../conformance/process/targets/http.ts';
+import type { HttpCommands } from '../../harness/process/targets/http.ts';
 import {
   type CreateTarget,
   inProcessTarget,
   type TargetHost,
   type TargetObject,
-} from '../../conformance/process/targets/in-process.ts';
-import { CannotStart, type Target } from '../../conformance/process/targets/target.ts';
-import type { Role } from '../../conformance/role.ts';
-import { ROLES, roleNamed } from '../../conformance/roles/index.ts';
-import { targetNamed, withServer } from '../../conformance/runner/named-target.ts';
-import { ignoredOptions } from '../../conformance/runner/role-options.ts';
+} from '../../harness/process/targets/in-process.ts';
+import { CannotStart, type Target } from '../../harness/process/targets/target.ts';
+import type { Role } from '../../harness/role.ts';
+import { targetNamed, withServer } from '../../harness/runner/named-target.ts';
+import { ignoredOptions } from '../../harness/runner/role-options.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { EXIT } from '../exit.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { notice } from '../notices.ts';
+import { ROLES, roleNamed } from '../roles.ts';
 import { Scratch } from '../scratch.ts';
 import { type Conceal, concealing } from '../secrets.ts';
 import { takeStrayErrors } from '../stray-errors.ts';

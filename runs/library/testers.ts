@@ -1,13 +1,13 @@
 /** What the commands can do with a role, whether it has a contract or, as `effects`, a file that describes the program. */
 import * as z from 'zod';
-import type { Role } from '../../conformance/role.ts';
-import { DEFAULT_ROLE, EFFECTS, PARTY, ROLES } from '../../conformance/roles/index.ts';
-import { versionIn } from '../../conformance/runner/case-record.ts';
-import { planSchemaOf, resultOfParts } from '../../conformance/runner/plan.ts';
+import type { Role } from '../../harness/role.ts';
+import { versionIn } from '../../harness/runner/case-record.ts';
+import { planSchemaOf, resultOfParts } from '../../harness/runner/plan.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import type { RunRecord } from '../../reports/index.ts';
 import type { Journal } from '../../sims/run/journal.ts';
 import { badInput } from '../input-error.ts';
+import { DEFAULT_ROLE, EFFECTS, PARTY, ROLES } from '../roles.ts';
 import { roleOfParts } from '../store/earlier-parts.ts';
 import { type CaseLog, runConformance } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';

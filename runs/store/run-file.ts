@@ -9,7 +9,7 @@ import { JsonLines } from '../../model/files/json-lines.ts';
 import { type InputProblem, LIMITS, type Parsed, refused } from '../../model/input.ts';
 import { parseJson } from '../../model/json/strict-json.ts';
 import { type ReadRun, type RunEnvelope, RunReader, readEnvelope, type TimedRun } from '../../reports/index.ts';
-import { LineSplitter } from '../../sims/traces/line-splitter.ts';
+import { LineSplitter } from '../../sims/trace-checker/line-splitter.ts';
 import { readBytes, STDIN, systemReason } from '../files.ts';
 import { isFolder } from '../fingerprints/target-files.ts';
 import { InputError } from '../input-error.ts';

@@ -15,13 +15,13 @@ import type {
   TellingSchedule,
 } from '../../properties/results/result.ts';
 import { sentence } from '../../properties/sentences.ts';
+import type { Act } from '../composite/act.ts';
+import { MAIN_SCENARIOS } from '../composite/scenario.ts';
 import type { BlockResult } from '../run/campaign.ts';
 import { cutAt, type Run, runTape } from '../run/run.ts';
 import { runTimeline } from '../run/run-timeline.ts';
 import { failingOf, runsUntil, shortestOf } from '../run/search.ts';
-import type { Act } from '../systems/composite/act.ts';
 import { isRequired } from '../systems/composite/required.ts';
-import { MAIN_SCENARIOS } from '../systems/composite/scenario.ts';
 import { type CompositePlan, CompositeSystem } from '../systems/composite/system.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 

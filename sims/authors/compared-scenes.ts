@@ -15,9 +15,9 @@ import type {
 } from '../../properties/results/result.ts';
 import { scheduleOf, sentence } from '../../properties/sentences.ts';
 import { violationTimeline } from '../../properties/timeline.ts';
-import { partingOf } from '../explorer/parting.ts';
-import { Rows } from '../explorer/rows.ts';
-import type { Judged } from '../explorer/way-timeline.ts';
+import { partingOf } from '../model-checker/parting.ts';
+import { Rows } from '../model-checker/rows.ts';
+import type { Judged } from '../model-checker/way-timeline.ts';
 import type { SentDraft } from '../system.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import { type Fallen, judgedIn, type Scene, type SceneOptions, type SceneSetting, searchableIn } from './scenes.ts';

@@ -8,15 +8,15 @@ import type {
   VerificationResult,
 } from '../../properties/results/result.ts';
 import { scheduleOf } from '../../properties/sentences.ts';
-import type { SavedWalk } from '../explorer/saved-walk.ts';
-import type { Slices } from '../explorer/slices.ts';
-import type { Verified } from '../explorer/verified.ts';
-import { withoutStamp } from '../open/narration.ts';
-import { walkAgain } from '../open/replayed-walk.ts';
-import { optionsOf, Space } from '../open/space.ts';
-import type { OpenSystem } from '../open/system.ts';
-import { type OpenVerificationOptions, verifyingOpen } from '../open/verification.ts';
-import { possibleAt } from '../open/walk.ts';
+import { withoutStamp } from '../generic-engine/narration.ts';
+import { walkAgain } from '../generic-engine/replayed-walk.ts';
+import { optionsOf, Space } from '../generic-engine/space.ts';
+import type { OpenSystem } from '../generic-engine/system.ts';
+import { type OpenVerificationOptions, verifyingOpen } from '../generic-engine/verification.ts';
+import { possibleAt } from '../generic-engine/walk.ts';
+import type { SavedWalk } from '../model-checker/saved-walk.ts';
+import type { Slices } from '../model-checker/slices.ts';
+import type { Verified } from '../model-checker/verified.ts';
 import { changeOf, type Pair } from './compared-scenes.ts';
 
 /** In slices; undefined if it was interrupted. */

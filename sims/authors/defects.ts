@@ -4,7 +4,7 @@
  * in this one switch.
  */
 import type { PropertyId } from '../../properties/property.ts';
-import type { CompositeBounds } from '../systems/composite/explored/bounds.ts';
+import type { CompositeBounds } from '../systems/composite/model-checked/bounds.ts';
 
 export interface Defect {
   readonly ambiguity: `AMB-${string}`;

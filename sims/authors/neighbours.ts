@@ -11,10 +11,10 @@ import {
   type SwitchName,
 } from '../../model/composite/switches.ts';
 import type { NeighboursResult } from '../../properties/results/findings.ts';
-import { told } from '../explorer/verified.ts';
-import { boundOptions } from '../systems/composite/explored/allowances.ts';
-import { CALM, type CompositeBounds, namedBounds } from '../systems/composite/explored/bounds.ts';
-import { plainAct } from '../systems/composite/explored/scene.ts';
+import { told } from '../model-checker/verified.ts';
+import { boundOptions } from '../systems/composite/model-checked/allowances.ts';
+import { CALM, type CompositeBounds, namedBounds } from '../systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../systems/composite/model-checked/scene.ts';
 import type { SceneJob } from '../workers/jobs.ts';
 import type { Scene } from './scenes.ts';
 

@@ -5,11 +5,11 @@
 import { endedBy } from '../../model/system/invocations.ts';
 import type { Happening, Model, PartyEvent, PartyView, World } from '../../model/system/model.ts';
 import { IntLists } from '../../properties/int-tables.ts';
-import { CompiledModel } from '../open/compiled.ts';
-import { CUT, Space } from '../open/space.ts';
-import type { Step } from '../open/steps.ts';
-import { NO_MONITORS } from '../open/system.ts';
-import type { Tables } from '../open/tables.ts';
+import { CompiledModel } from '../generic-engine/compiled.ts';
+import { CUT, Space } from '../generic-engine/space.ts';
+import type { Step } from '../generic-engine/steps.ts';
+import { NO_MONITORS } from '../generic-engine/system.ts';
+import type { Tables } from '../generic-engine/tables.ts';
 import { type Stimulus, stimulusKey } from './stimulus.ts';
 
 /** A party of the role, in one of its states, takes one stimulus. */

@@ -5,9 +5,9 @@ import { misspeltName } from '../../model/nearest-name.ts';
 import { childOf, type ObservationOf } from '../../model/observation.ts';
 import { JOURNAL_DETAILS } from '../../model/saga/journal-details.ts';
 import { SAGA_OBSERVATIONS } from '../../model/saga/observations.ts';
-import { unknownFields } from '../traces/known-fields.ts';
-import { namedSteps, needsChild, unlistedStep, withoutChild } from '../traces/line-names.ts';
-import type { Note } from '../traces/unknown-names.ts';
+import { unknownFields } from '../trace-checker/known-fields.ts';
+import { namedSteps, needsChild, unlistedStep, withoutChild } from '../trace-checker/line-names.ts';
+import type { Note } from '../trace-checker/unknown-names.ts';
 import type { Entry } from './entry.ts';
 import type { WorkflowRules } from './workflow-rules.ts';
 

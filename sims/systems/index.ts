@@ -5,13 +5,13 @@ import { type DelegationDraft, GATE_FAMILY } from '../../model/delegation/draft.
 import { familyOf } from '../../model/family/families.ts';
 import { type Parsed, refused } from '../../model/input.ts';
 import { SAGA_FAMILY, type SagaDraft } from '../../model/saga/draft.ts';
-import { OPEN } from '../open/system.ts';
+import { OPEN } from '../generic-engine/system.ts';
 import { kindOfFailure, type ReadFailure, readFailure } from '../run/failure-file.ts';
 import { systemInThread } from '../run/in-thread.ts';
 import type { SystemKind } from '../run/kind.ts';
 import { type ReadPlan, readPlan } from '../run/plan.ts';
 import type { SentDraft, System } from '../system.ts';
-import { OPEN_COMPOSITE } from './composite/open/system.ts';
+import { OPEN_COMPOSITE } from './composite/generic/system.ts';
 import { COMPOSITE, CompositeSystem } from './composite/system.ts';
 import { DELEGATION, DelegationSystem } from './delegation/system.ts';
 import { PROTOCOL, ProtocolSystem, type SentProtocol } from './protocol/system.ts';

@@ -5,9 +5,9 @@
 import type { MachineTable } from '../../model/machine/table.ts';
 import type { ObservationBody } from '../../model/observation.ts';
 import type { Message, Output } from '../../model/outputs.ts';
-import type { Kind } from '../explorer/assembly.ts';
-import { Facts } from '../explorer/facts.ts';
-import type { Speaker } from '../explorer/observer.ts';
+import type { Kind } from '../model-checker/assembly.ts';
+import { Facts } from '../model-checker/facts.ts';
+import type { Speaker } from '../model-checker/observer.ts';
 import { type Choices, MENU } from '../run/choices.ts';
 import { EventQueue } from '../run/event-queue.ts';
 import { Listener } from '../run/listener.ts';

@@ -1,8 +1,8 @@
 /** What the plain loop runs: an assembly with its tables, its parties and their times. */
 import { MachineTable } from '../../model/machine/table.ts';
 import type { JointMonitor } from '../../properties/joint-monitor.ts';
-import type { Assembly } from '../explorer/assembly.ts';
-import type { Observer } from '../explorer/observer.ts';
+import type { Assembly } from '../model-checker/assembly.ts';
+import type { Observer } from '../model-checker/observer.ts';
 import type { Letters } from '../run/letters.ts';
 
 /** An assembly with everything that only a run in time needs. */

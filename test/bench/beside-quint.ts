@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { twoPhase } from '../../examples/systems/two-phase.ts';
-import { OPEN_SCENARIOS } from '../../sims/open/scenario.ts';
+import { OPEN_SCENARIOS } from '../../sims/generic-engine/scenario.ts';
 import { Campaign } from '../../sims/run/campaign.ts';
-import { secondsOfTimes } from '../sims/explorer/models/spin.ts';
-import { systemOf } from '../sims/open/fixture.ts';
+import { systemOf } from '../sims/generic-engine/fixture.ts';
+import { secondsOfTimes } from '../sims/model-checker/models/spin.ts';
 
 const QUINT = '@informalsystems/quint@0.35.0';
 const RUNS = { ours: 300_000, quint: 20_000 };

@@ -2,11 +2,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { specOf } from '../../conformance/roles/effects/reader/defaults.ts';
-import { EffectsPlayer } from '../../conformance/roles/effects/search/player.ts';
-import type { EffectsFile } from '../../conformance/roles/index.ts';
+import { specOf } from '../../effects/reader/defaults.ts';
+import { EffectsPlayer } from '../../effects/search/player.ts';
 import { testEffects } from '../../runs/library/effects.ts';
-import { BASE, EXPIRY, fileAt, twin } from '../conformance/effects/clock/files.ts';
+import type { EffectsFile } from '../../runs/roles.ts';
+import { BASE, EXPIRY, fileAt, twin } from '../effects/clock/files.ts';
 import { rounded } from './applications.ts';
 
 const PLAYS = 7;

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { testEffects } from '../../runs/library/effects.ts';
 import { NOTICES } from '../../runs/notices.ts';
-import { EXAMPLES, installExamples } from '../conformance/effects/examples.ts';
+import { EXAMPLES, installExamples } from '../effects/examples.ts';
 import { manyStatements, passedStatement, rounded, slowStart } from './applications.ts';
 import { backoff, twoDays } from './clock.ts';
 import { againstRelease } from './effects-of-release.ts';

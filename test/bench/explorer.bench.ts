@@ -12,13 +12,13 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { fischer } from '../../examples/systems/fischer.ts';
-import { BOUNDLESS, LARGE_LEVEL } from '../../sims/explorer/explored.ts';
-import { Rows } from '../../sims/explorer/rows.ts';
-import { explore } from '../../sims/explorer/search.ts';
-import { m1 } from '../sims/explorer/models/m1.ts';
-import { type SpinCount, spinOn } from '../sims/explorer/models/spin.ts';
-import { verified } from '../sims/open/fixture.ts';
-import { paxosTwin, type Twin, twoPhaseTwin } from '../sims/open/models/index.ts';
+import { BOUNDLESS, LARGE_LEVEL } from '../../sims/model-checker/explored.ts';
+import { Rows } from '../../sims/model-checker/rows.ts';
+import { explore } from '../../sims/model-checker/search.ts';
+import { verified } from '../sims/generic-engine/fixture.ts';
+import { paxosTwin, type Twin, twoPhaseTwin } from '../sims/generic-engine/models/index.ts';
+import { m1 } from '../sims/model-checker/models/m1.ts';
+import { type SpinCount, spinOn } from '../sims/model-checker/models/spin.ts';
 
 interface Row {
   readonly search: () => { readonly states: number; readonly bytes: number };

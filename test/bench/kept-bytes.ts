@@ -2,8 +2,8 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { Journal } from '../../sims/recovery/journal.ts';
-import { LATEST } from '../../sims/traces/latest-lines.ts';
-import { TraceCheck } from '../../sims/traces/trace-check.ts';
+import { LATEST } from '../../sims/trace-checker/latest-lines.ts';
+import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
 
 /** What is kept of the latest lines swings with this period, so both measurements are at its multiples. */
 const FIRST = 2 * LATEST;

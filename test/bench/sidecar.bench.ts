@@ -5,11 +5,11 @@
  * With `-- sqlite` the journal is in SQLite.
  */
 import pg from 'pg';
-import type { IssuedChild } from '../../conformance/played/issuer.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
 import { procFile } from '../../io/launch/tree.ts';
 import { Servers } from '../conformance/log/servers.ts';
-import { ped } from '../vendor/parties.ts';
-import { Site } from '../vendor/sidecars.ts';
+import { ped } from '../kit/parties.ts';
+import { Site } from '../kit/sidecars.ts';
 
 const [CALLERS, WARMING, CHILDREN, COMMITS] = [64, 1_500, 4_000, 3_000];
 

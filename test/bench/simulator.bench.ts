@@ -6,10 +6,10 @@
 import { Bench } from 'tinybench';
 import { REFERENCE } from '../../model/composite/draft.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
+import { CompiledDraft } from '../../sims/composite/compiled-draft.ts';
+import { MAIN_SCENARIOS, SCENARIOS } from '../../sims/composite/scenario.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
-import { CompiledDraft } from '../../sims/systems/composite/compiled-draft.ts';
-import { MAIN_SCENARIOS, SCENARIOS } from '../../sims/systems/composite/scenario.ts';
-import { Simulator } from '../../sims/systems/composite/simulator/simulator.ts';
+import { Simulator } from '../../sims/simulator/simulator.ts';
 import { strictAct } from '../sims/act-fixture.ts';
 import { besideQuint } from './beside-quint.ts';
 

@@ -6,7 +6,7 @@ import { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { folder } from '../bin/folder.ts';
 import { COMMAND } from '../command.ts';
-import { paxosTwin, twoPhaseTwin } from '../sims/open/models/index.ts';
+import { paxosTwin, twoPhaseTwin } from '../sims/generic-engine/models/index.ts';
 import { measured, type Usage } from './command-figures.ts';
 
 type Median = (all: readonly number[]) => number;

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { COMMANDS } from '../../bin/options/command-list.ts';
-import { ROLES } from '../../conformance/roles/index.ts';
+import { ROLES } from '../../runs/roles.ts';
 import { example, folder } from './folder.ts';
 
 const strict = example('strict');

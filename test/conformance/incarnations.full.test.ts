@@ -4,12 +4,12 @@ import type { IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, expect, test } from 'vitest';
-import { Incarnations } from '../../conformance/process/incarnations.ts';
-import { httpTarget } from '../../conformance/process/targets/http.ts';
-import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
-import type { Target } from '../../conformance/process/targets/target.ts';
-import { type Answered, OutlivingServer } from '../../conformance/process/wire/outliving-server.ts';
-import { SAGA_CONTRACT, type SagaMethods } from '../../conformance/roles/saga/contract/methods.ts';
+import { SAGA_CONTRACT, type SagaMethods } from '../../conformance/saga/contract/methods.ts';
+import { Incarnations } from '../../harness/process/incarnations.ts';
+import { httpTarget } from '../../harness/process/targets/http.ts';
+import { inProcessTarget } from '../../harness/process/targets/in-process.ts';
+import type { Target } from '../../harness/process/targets/target.ts';
+import { type Answered, OutlivingServer } from '../../harness/process/wire/outliving-server.ts';
 import { freePort } from '../free-port.ts';
 
 const SERVER = `

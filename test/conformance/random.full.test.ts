@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { referenceSink, type SinkMutant } from '../../conformance/roles/sink/builtin.ts';
+import { referenceSink, type SinkMutant } from '../../conformance/sink/builtin.ts';
 import { COMMAND } from '../command.ts';
 import { sizeOf } from '../search.ts';
 import { seedFor } from './seed-for.ts';

@@ -1,10 +1,10 @@
 /** A reference can be read as one: it knows no mutant. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { mutant, mutator, wrap } from '../../conformance/mutant.ts';
-import { LOG } from '../../conformance/roles/log/role.ts';
-import { SAGA } from '../../conformance/roles/saga/role.ts';
-import { SINK } from '../../conformance/roles/sink/role.ts';
+import { LOG } from '../../conformance/log/role.ts';
+import { SAGA } from '../../conformance/saga/role.ts';
+import { SINK } from '../../conformance/sink/role.ts';
+import { mutant, mutator, wrap } from '../../harness/mutant.ts';
 import { MUTANTS as OF_AGENT } from './agent/mutants.ts';
 import { MUTANTS as OF_DELEGATOR } from './delegator/mutants.ts';
 
@@ -12,8 +12,8 @@ const namesIn = (rows: readonly { readonly name: string }[] = []) => rows.map(({
 
 test.each([
   ['kit/sink', namesIn(SINK.mutants)],
-  ['conformance/roles/log/reference', namesIn(LOG.mutants)],
-  ['conformance/roles/saga/reference', namesIn(SAGA.mutants)],
+  ['conformance/log/reference', namesIn(LOG.mutants)],
+  ['conformance/saga/reference', namesIn(SAGA.mutants)],
   ['examples/a2a/delegator', Object.keys(OF_DELEGATOR)],
   ['examples/a2a/agent', Object.keys(OF_AGENT)],
 ])('no file of %s names a mutant', (path, names) => {

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { CASES } from '../../conformance/roles/sink/cases/index.ts';
+import { CASES } from '../../conformance/sink/cases/index.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { COMMAND } from '../command.ts';
 

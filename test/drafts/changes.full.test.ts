@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import type { ComparisonResult, VerificationResult } from '../../properties/results/result.ts';
 import { COMMAND } from '../command.ts';
 import { sampleOf, searchTest, sizeOf } from '../search.ts';
-import { spinOnExport } from '../sims/explorer/models/spin.ts';
+import { spinOnExport } from '../sims/model-checker/models/spin.ts';
 import { CHANGES, type Change } from './changes.ts';
 import { draftOf, simulated, verified } from './verdicts.ts';
 

@@ -15,7 +15,7 @@ import { draftFromValue } from '../../runs/inputs/drafts/draft-file.ts';
 import { NOTICES } from '../../runs/notices.ts';
 import { Recorder } from '../../sims/run/recorder.ts';
 import { sizeOf } from '../search.ts';
-import { actOf } from '../sims/explorer/acts.ts';
+import { actOf } from '../sims/model-checker/acts.ts';
 import { simulated } from './verdicts.ts';
 
 const jiti = createJiti(import.meta.url, {

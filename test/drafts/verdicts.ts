@@ -5,18 +5,18 @@ import type { Draft } from '../../model/composite/draft.ts';
 import { claimOf } from '../../properties/claims.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
-import { OPEN_SCENARIOS } from '../../sims/open/scenario.ts';
+import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
+import { OPEN_SCENARIOS } from '../../sims/generic-engine/scenario.ts';
 import { Campaign } from '../../sims/run/campaign.ts';
 import type { System } from '../../sims/system.ts';
-import { CALM, type CompositeBounds } from '../../sims/systems/composite/explored/bounds.ts';
-import { verifying } from '../../sims/systems/composite/explored/verification.ts';
-import { OpenCompositeSystem, scenariosFor } from '../../sims/systems/composite/open/system.ts';
-import { verifyingOpenDraft } from '../../sims/systems/composite/open/verification.ts';
+import { OpenCompositeSystem, scenariosFor } from '../../sims/systems/composite/generic/system.ts';
+import { verifyingOpenDraft } from '../../sims/systems/composite/generic/verification.ts';
+import { CALM, type CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import { canComeUp } from '../../sims/systems/composite/required.ts';
-import { MAIN_SCENARIOS } from '../../sims/systems/composite/scenario.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { DRAFT_READER } from '../command.ts';
-import { actOf } from '../sims/explorer/acts.ts';
+import { actOf } from '../sims/model-checker/acts.ts';
 
 export interface Verdicts {
   readonly violated: readonly PropertyId[];

@@ -10,13 +10,13 @@ import { CLAIM_NAMES, CLAIMS, type ClaimName } from '../../model/composite/claim
 import { claimOf } from '../../properties/claims.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
-import type { Act } from '../../sims/systems/composite/act.ts';
-import { CALM, type CompositeBounds } from '../../sims/systems/composite/explored/bounds.ts';
-import { verifying } from '../../sims/systems/composite/explored/verification.ts';
+import type { Act } from '../../sims/composite/act.ts';
+import { CALM, type CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import { DRAFT_READER } from '../command.ts';
 import { CHANGES } from '../drafts/changes.ts';
 import { sampleOf } from '../search.ts';
-import { actOf } from '../sims/explorer/acts.ts';
+import { actOf } from '../sims/model-checker/acts.ts';
 
 interface Design {
   readonly file: string;

@@ -1,14 +1,14 @@
 /** Runs of each kind that a page must be able to show, as records. They are made anew, so they have what records have today. */
 
-import { type CreateTarget, inProcessTarget, Refusal } from '../../conformance/process/targets/in-process.ts';
-import { referenceSink } from '../../conformance/roles/sink/builtin.ts';
-import { SINK } from '../../conformance/roles/sink/role.ts';
-import { runSuite } from '../../conformance/runner/suite.ts';
+import { referenceSink } from '../../conformance/sink/builtin.ts';
+import { SINK } from '../../conformance/sink/role.ts';
+import { type CreateTarget, inProcessTarget, Refusal } from '../../harness/process/targets/in-process.ts';
+import { runSuite } from '../../harness/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { type RunRecord, runLines } from '../../reports/run/index.ts';
+import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
 import { searchCampaign } from '../../sims/run/search.ts';
-import { MAIN_SCENARIOS } from '../../sims/systems/composite/scenario.ts';
-import { TraceCheck } from '../../sims/traces/trace-check.ts';
+import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
 import { inThisThread } from '../../sims/workers/jobs.ts';
 import { record } from '../reports/record.ts';
 import { strictAct } from '../sims/act-fixture.ts';

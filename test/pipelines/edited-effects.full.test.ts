@@ -4,7 +4,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { readSpec } from '../../conformance/roles/effects/reader/read.ts';
+import { readSpec } from '../../effects/reader/read.ts';
 import { runConformance } from '../../runs/library/conformance.ts';
 import { type EffectsOptions, testEffects } from '../../runs/library/effects.ts';
 import { folder } from '../bin/folder.ts';

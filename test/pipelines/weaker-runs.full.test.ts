@@ -9,7 +9,7 @@ import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts'
 import { type EffectsOptions, testEffects } from '../../runs/library/effects.ts';
 import { simulate } from '../../runs/library/simulate.ts';
 import { type VerifyOptions, verify } from '../../runs/library/verify.ts';
-import { SCENARIOS } from '../../sims/systems/composite/scenario.ts';
+import { SCENARIOS } from '../../sims/composite/scenario.ts';
 import { example, folder } from '../bin/folder.ts';
 
 const { path, written, remove } = folder();

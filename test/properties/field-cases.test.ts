@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { CONTROLS } from '../../model/registry/index.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../properties/property.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
-import { TraceCheck } from '../../sims/traces/trace-check.ts';
+import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
 import { FIELD_CASES, FIELD_CASES_WITHOUT_SCENARIO } from '../sims/authors/field-cases.ts';
 import { COMMIT_CASES } from './field-cases-commit.ts';
 import { OTHER_CASES } from './field-cases-other.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { PROPERTY_IDS, type PropertyId } from '../../properties/property.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
-import { TraceCheck } from '../../sims/traces/trace-check.ts';
+import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
 import { type Lines, traceBytes } from './field-words.ts';
 import { MITIGATION_PAIRS } from './mitigation-pairs.ts';
 import { OMISSION_PAIRS } from './omission-pairs.ts';

@@ -3,17 +3,17 @@ import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../model/composite/draft.ts';
 import { hasProperty, indexesIn, propertySet } from '../../properties/property-set.ts';
 import { property } from '../../properties/registry.ts';
-import { wayOf } from '../../sims/explorer/counterexample.ts';
-import { BOUNDLESS } from '../../sims/explorer/explored.ts';
-import { Rows } from '../../sims/explorer/rows.ts';
-import { explore } from '../../sims/explorer/search.ts';
+import { CompiledDraft } from '../../sims/composite/compiled-draft.ts';
+import { SCENARIOS } from '../../sims/composite/scenario.ts';
+import { wayOf } from '../../sims/model-checker/counterexample.ts';
+import { BOUNDLESS } from '../../sims/model-checker/explored.ts';
+import { Rows } from '../../sims/model-checker/rows.ts';
+import { explore } from '../../sims/model-checker/search.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
-import { CompiledDraft } from '../../sims/systems/composite/compiled-draft.ts';
-import { compositeAssembly } from '../../sims/systems/composite/explored/assembly.ts';
-import { CALM } from '../../sims/systems/composite/explored/bounds.ts';
-import { plainAct } from '../../sims/systems/composite/explored/scene.ts';
-import { SCENARIOS } from '../../sims/systems/composite/scenario.ts';
-import { Simulator } from '../../sims/systems/composite/simulator/simulator.ts';
+import { Simulator } from '../../sims/simulator/simulator.ts';
+import { compositeAssembly } from '../../sims/systems/composite/model-checked/assembly.ts';
+import { CALM } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
 
 law.prop([fc.uniqueArray(fc.nat(200)), fc.nat(200)])('a set holds what was put into it', (indexes, asked) => {
   const set = propertySet(indexes);

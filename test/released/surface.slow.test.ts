@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
 import { commandLine } from '../../bin/options/command-line.ts';
 import { COMMANDS } from '../../bin/options/command-list.ts';
-import { roleNamed } from '../../conformance/roles/index.ts';
+import { roleNamed } from '../../runs/roles.ts';
 import { RELEASES } from './stored.ts';
 import {
   actionNames,

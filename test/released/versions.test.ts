@@ -1,7 +1,7 @@
 /** A change of a format or a contract needs a new version of the package: add a row, and never edit a released one. */
 import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { effectsFileSchema } from '../../conformance/roles/effects/file/schema.ts';
+import { effectsFileSchema } from '../../effects/file/schema.ts';
 import { readDefinition } from '../../model/composite/draft-definition.ts';
 import { OPTIONAL_VERSION } from '../../model/format-version.ts';
 import { TRACE_VERSION } from '../../model/observation.ts';
@@ -10,7 +10,7 @@ import { baselineSchema, policySchema } from '../../reports/index.ts';
 import { isLess } from '../../reports/policy/policy.ts';
 import { EVENTS_VERSION } from '../../reports/run/record.ts';
 import { VERSION } from '../../runs/version.ts';
-import { readScenario, SCENARIOS } from '../../sims/systems/composite/scenario.ts';
+import { readScenario, SCENARIOS } from '../../sims/composite/scenario.ts';
 import { COMPOSITE } from '../../sims/systems/composite/system.ts';
 import { DELEGATION } from '../../sims/systems/delegation/system.ts';
 import { PROTOCOL } from '../../sims/systems/protocol/system.ts';

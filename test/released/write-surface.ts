@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { COMMANDS } from '../../bin/options/command-list.ts';
-import { ROLES } from '../../conformance/roles/index.ts';
+import { ROLES } from '../../runs/roles.ts';
 import { COMMAND } from '../command.ts';
 import {
   actionNames,

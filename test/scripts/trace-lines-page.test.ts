@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { traceLinesPage } from '../../scripts/trace-lines-page.ts';
-import { TraceCheck } from '../../sims/traces/trace-check.ts';
+import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
 
 const read = (name: string) => readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8');
 const examples = [...read('traces.md').matchAll(/```json[^\n]*\n(.*?)```/gs)].map(([, text = '']) => text);

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { type CompositeDocument, readCompositeDocument } from '../../model/composite/composite-document.ts';
 import { type Draft, parseDraft } from '../../model/composite/draft.ts';
-import type { Act } from '../../sims/systems/composite/act.ts';
-import { actOfDocument } from '../../sims/systems/composite/act-of-document.ts';
+import type { Act } from '../../sims/composite/act.ts';
+import { actOfDocument } from '../../sims/composite/act-of-document.ts';
 
 export function strictDocument(): CompositeDocument {
   const bytes = readFileSync(new URL('../../examples/invoice-strict.composite.json', import.meta.url));

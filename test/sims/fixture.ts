@@ -2,12 +2,12 @@
 import fc from 'fast-check';
 import { parseDraft } from '../../model/composite/draft.ts';
 import type { Observation } from '../../model/observation.ts';
+import type { Act } from '../../sims/composite/act.ts';
+import type { Scenario } from '../../sims/composite/scenario.ts';
+import { scenario } from '../../sims/composite/scenario.ts';
 import type { Tape } from '../../sims/run/choices.ts';
 import { type Run, recordedRun } from '../../sims/run/run.ts';
-import type { Act } from '../../sims/systems/composite/act.ts';
-import type { Scenario } from '../../sims/systems/composite/scenario.ts';
-import { scenario } from '../../sims/systems/composite/scenario.ts';
-import type { Simulator } from '../../sims/systems/composite/simulator/simulator.ts';
+import type { Simulator } from '../../sims/simulator/simulator.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 
 /** Payment, booking and notification, as in the examples: three TTLs, a deadline below the smallest. */

@@ -3,10 +3,10 @@ import { placeOfKey } from '../../../model/machine/statechart.ts';
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
 import type { explorerPage } from '../../../reports/index.ts';
 import { meaningOf } from '../../../runs/clause-text.ts';
-import type { Explorable } from '../../../sims/explorer/explorable.ts';
-import { Places } from '../../../sims/explorer/place.ts';
-import { type SavedWalk, savedWalk } from '../../../sims/explorer/saved-walk.ts';
-import type { OpenPlaces } from '../../../sims/open/places.ts';
+import type { OpenPlaces } from '../../../sims/generic-engine/places.ts';
+import type { Explorable } from '../../../sims/model-checker/explorable.ts';
+import { Places } from '../../../sims/model-checker/place.ts';
+import { type SavedWalk, savedWalk } from '../../../sims/model-checker/saved-walk.ts';
 import { BUDGETS, NearestViolation } from './nearest-violation.ts';
 
 type Surroundings = Parameters<typeof explorerPage>[1];

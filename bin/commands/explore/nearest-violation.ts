@@ -1,8 +1,8 @@
 /** The shortest schedule from a place of an exploration to a violation, by a breadth-first search with a budget. */
 import { hasProperty, NO_PROPERTIES } from '../../../properties/property-set.ts';
 import type { explorerPage } from '../../../reports/index.ts';
-import type { Places } from '../../../sims/explorer/place.ts';
-import type { Successor } from '../../../sims/explorer/successors.ts';
+import type { Places } from '../../../sims/model-checker/place.ts';
+import type { Successor } from '../../../sims/model-checker/successors.ts';
 
 /** Steps that are looked at: for every page, and when a user asks for more. */
 export const BUDGETS = { usual: 20_000, further: 200_000 } as const;

@@ -1,4 +1,4 @@
-/** The reason codes of sinks, each with the names of its facts. `conformance/roles/sink/diagnosis/` says when each is given. */
+/** The reason codes of sinks, each with the names of its facts. `conformance/sink/diagnosis/` says when each is given. */
 export const SINK_REASONS = {
   // It posted or released without the decision.
   'sink/posted-at-prepare': [],
@@ -120,7 +120,7 @@ export const SINK_REASONS = {
   'sink/alert-names-another': ['named'],
   'sink/alert-not-repeated': ['state', 'earlier'],
 
-  // Compensations. The cases in `conformance/roles/sink/cases/compensation.ts` give these.
+  // Compensations. The cases in `conformance/sink/cases/compensation.ts` give these.
   'sink/compensation-unverified': ['defect'],
   'sink/compensation-by-used-handle': [],
   'sink/compensation-without-effect': ['defect'],

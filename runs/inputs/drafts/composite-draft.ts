@@ -18,9 +18,9 @@ import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { TIMERS } from '../../../model/names.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { PROPERTY_IDS } from '../../../properties/property.ts';
-import { CALM } from '../../../sims/systems/composite/explored/bounds.ts';
-import { plainAct } from '../../../sims/systems/composite/explored/scene.ts';
-import { compositeModel } from '../../../sims/systems/composite/open/model.ts';
+import { compositeModel } from '../../../sims/systems/composite/generic/model.ts';
+import { CALM } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
 
 export interface ClosedDraft {
   readonly definition: Pick<DraftDefinition, 'extends' | 'switches' | 'rules' | 'claims'>;

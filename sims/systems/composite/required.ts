@@ -6,7 +6,7 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import { leastOf, parseJoinRule } from '../../../model/composite/join-rule.ts';
 import { assumptionsUnder, claimOf } from '../../../properties/claims.ts';
 import type { AssumptionId, Property } from '../../../properties/property.ts';
-import type { Act } from './act.ts';
+import type { Act } from '../../composite/act.ts';
 
 export const isRequired = (property: Property, draft: Judged): boolean =>
   assumptionsUnder(property, draft).every((each) => each !== 'not claimed' && isMade(each, draft.switches));

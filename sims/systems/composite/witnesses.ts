@@ -5,8 +5,8 @@
 import type { CompositeState } from '../../../model/names.ts';
 import type { Letter } from '../../../properties/compiled-monitor.ts';
 import type { WitnessCount } from '../../../properties/results/result.ts';
+import type { CompiledDraft } from '../../composite/compiled-draft.ts';
 import type { Counters } from '../../system.ts';
-import type { CompiledDraft } from './compiled-draft.ts';
 
 interface Witness {
   readonly id: string;

@@ -1,9 +1,9 @@
 /** The gate's rule of release, for any number of crashes and retries. A task has one record, so a view is a whole state. */
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
-import type { Summary } from '../../proof/attempt.ts';
-import { crossCheckOf } from '../../proof/cross-check.ts';
-import type { Provable } from '../../proof/proving.ts';
-import { statePaths } from '../../proof/view-words.ts';
+import type { Summary } from '../../prover/attempt.ts';
+import { crossCheckOf } from '../../prover/cross-check.ts';
+import type { Provable } from '../../prover/proving.ts';
+import { statePaths } from '../../prover/view-words.ts';
 import { replayableFailure } from '../../run/replayable-failure.ts';
 import { DELEGATION_BOUNDS } from './bounds.ts';
 import type { Delegation } from './delegation.ts';

@@ -3,11 +3,11 @@
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
 import { GATE_ALERT } from '../../../properties/delegation/alert.ts';
 import { DELEGATION_PROPERTIES } from '../../../properties/registry.ts';
-import type { Searchable } from '../../explorer/assembly.ts';
-import type { ClosureScope } from '../../explorer/closure.ts';
-import type { Slices } from '../../explorer/slices.ts';
-import { type Limits, NO_CLOSURE, type Verifiable, verifyingAssembly } from '../../explorer/verification.ts';
-import type { Verified } from '../../explorer/verified.ts';
+import type { Searchable } from '../../model-checker/assembly.ts';
+import type { ClosureScope } from '../../model-checker/closure.ts';
+import type { Slices } from '../../model-checker/slices.ts';
+import { type Limits, NO_CLOSURE, type Verifiable, verifyingAssembly } from '../../model-checker/verification.ts';
+import type { Verified } from '../../model-checker/verified.ts';
 import { delegationAssembly } from './assembly.ts';
 import { type DelegationBounds, namedDelegationBounds } from './bounds.ts';
 import { canComeUpIn } from './can-come-up.ts';

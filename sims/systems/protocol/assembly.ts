@@ -13,8 +13,8 @@ import {
   type Place,
   type Spontaneous,
   withoutLog,
-} from '../../explorer/assembly.ts';
-import { monitorObserver } from '../../explorer/monitor-observer.ts';
+} from '../../model-checker/assembly.ts';
+import { monitorObserver } from '../../model-checker/monitor-observer.ts';
 import { Alphabet, type Names, type Whereabouts } from '../../run/alphabet.ts';
 
 const PLACES: Readonly<Record<Part, Place>> = { coordinator: 'head', memory: 'leg', participant: 'child' };

@@ -2,8 +2,8 @@
 
 import * as z from 'zod';
 import { propertySet } from '../../../properties/property-set.ts';
-import type { Explorable } from '../../explorer/explorable.ts';
-import { Rows } from '../../explorer/rows.ts';
+import type { Explorable } from '../../model-checker/explorable.ts';
+import { Rows } from '../../model-checker/rows.ts';
 import { participantName, protocolAssembly } from './assembly.ts';
 import type { ProtocolSystem } from './system.ts';
 

@@ -6,7 +6,7 @@ import type { ClosedProtocol } from '../../../model/protocol/closed-protocol.ts'
 import { type Happening, type OfParticipants, PARTS, type Part } from '../../../model/protocol/definition.ts';
 import type { Behaviour, Condition, Model, Party, PartyOutput } from '../../../model/system/model.ts';
 import type { Judgement, Property } from '../../../properties/property.ts';
-import { CompiledModel } from '../../open/compiled.ts';
+import { CompiledModel } from '../../generic-engine/compiled.ts';
 import { participantName } from './assembly.ts';
 
 const notesName = (place: number): string => `notes of ${participantName(place)}`;

@@ -8,10 +8,10 @@ import type { ClosedProtocol } from '../../../model/protocol/closed-protocol.ts'
 import type { PartyNames } from '../../../properties/party-names.ts';
 import type { Property } from '../../../properties/property.ts';
 import { protocolProperty } from '../../../properties/protocol/property.ts';
-import type { CompiledModel } from '../../open/compiled.ts';
-import { campaignFaults } from '../../open/faults.ts';
-import { type OpenScenario, openScenarioSchema } from '../../open/scenario.ts';
-import { OpenSimulator } from '../../open/simulator.ts';
+import type { CompiledModel } from '../../generic-engine/compiled.ts';
+import { campaignFaults } from '../../generic-engine/faults.ts';
+import { type OpenScenario, openScenarioSchema } from '../../generic-engine/scenario.ts';
+import { OpenSimulator } from '../../generic-engine/simulator.ts';
 import type { SystemKind } from '../../run/kind.ts';
 import { PlainSystem } from '../../run/plain-system.ts';
 import type { Recorder } from '../../run/recorder.ts';

@@ -1,11 +1,11 @@
 /** Every schedule of a protocol of one's own, judged by its properties; in the words of any exploration. */
 
 import { draftWord } from '../../../model/shell-word.ts';
-import type { Searchable } from '../../explorer/assembly.ts';
-import type { SearchOptions } from '../../explorer/explored.ts';
-import type { Slices } from '../../explorer/slices.ts';
-import { type Verifiable, verifyingAssembly } from '../../explorer/verification.ts';
-import type { Verified } from '../../explorer/verified.ts';
+import type { Searchable } from '../../model-checker/assembly.ts';
+import type { SearchOptions } from '../../model-checker/explored.ts';
+import type { Slices } from '../../model-checker/slices.ts';
+import { type Verifiable, verifyingAssembly } from '../../model-checker/verification.ts';
+import type { Verified } from '../../model-checker/verified.ts';
 import { participantName, protocolAssembly } from './assembly.ts';
 import type { ProtocolSystem } from './system.ts';
 

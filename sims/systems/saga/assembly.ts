@@ -19,9 +19,9 @@ import {
   REJECTIONS,
 } from '../../../model/saga/provider.ts';
 import type { StepEvent } from '../../../model/saga/step-events.ts';
-import { type Assembly, type Count, type Fact, withoutLog } from '../../explorer/assembly.ts';
-import { monitorObserver } from '../../explorer/monitor-observer.ts';
-import type { Observer } from '../../explorer/observer.ts';
+import { type Assembly, type Count, type Fact, withoutLog } from '../../model-checker/assembly.ts';
+import { monitorObserver } from '../../model-checker/monitor-observer.ts';
+import type { Observer } from '../../model-checker/observer.ts';
 import type { SagaBounds } from './bounds.ts';
 import type { CompiledSaga } from './compiled-saga.ts';
 import { group, spontaneousIn } from './happenings.ts';

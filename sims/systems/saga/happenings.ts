@@ -6,7 +6,7 @@ import type { OwnerEvent } from '../../../model/saga/owner.ts';
 import type { PlannedStep, SagaPlan } from '../../../model/saga/plan.ts';
 import type { ProviderEvent } from '../../../model/saga/provider.ts';
 import type { StepEvent } from '../../../model/saga/step-events.ts';
-import type { Spontaneous } from '../../explorer/assembly.ts';
+import type { Spontaneous } from '../../model-checker/assembly.ts';
 import type { SagaBounds } from './bounds.ts';
 
 /** Steps have the names that the author gives them. */

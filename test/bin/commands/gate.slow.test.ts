@@ -26,7 +26,7 @@ import { fullTest } from '../../level.ts';
 
 const TEST = ['test', 'sink', 'module:./sink.mjs', '--case', 'cas-lost-to-abort'];
 const STARTER = fileURLToPath(new URL('../../../starters/sink.py', import.meta.url));
-const BUILTIN = fileURLToPath(new URL('../../../conformance/roles/sink', import.meta.url));
+const BUILTIN = fileURLToPath(new URL('../../../conformance/sink', import.meta.url));
 /** It is wrong with one database, and cannot be loaded without any. */
 const SINK = `import { referenceSink } from './builtin.mjs';
 if (process.env.DB === 'none') throw new Error('no database');

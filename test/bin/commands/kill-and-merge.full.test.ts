@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { SINK } from '../../../conformance/roles/sink/role.ts';
+import { SINK } from '../../../conformance/sink/role.ts';
 import { COMMAND } from '../../command.ts';
 import { sizeOf } from '../../search.ts';
 

@@ -2,9 +2,9 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { AGENT } from '../../../conformance/roles/agent/role.ts';
-import { targetNamed } from '../../../conformance/runner/named-target.ts';
-import { runSuite } from '../../../conformance/runner/suite.ts';
+import { AGENT } from '../../../conformance/agent/role.ts';
+import { targetNamed } from '../../../harness/runner/named-target.ts';
+import { runSuite } from '../../../harness/runner/suite.ts';
 import { bundled, folder, remove } from '../../examples/a2a/agent-process.ts';
 import { freePort } from '../../free-port.ts';
 

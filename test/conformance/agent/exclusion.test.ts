@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Exclusion } from '../../../conformance/roles/agent/exclusion.ts';
+import { Exclusion } from '../../../conformance/agent/exclusion.ts';
 
 test('cases go on beside each other, and one that kills the agent goes on alone, in the order of their coming', async () => {
   const exclusion = new Exclusion();

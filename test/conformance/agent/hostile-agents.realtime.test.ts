@@ -2,7 +2,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
-import { keyNamed } from '../../../conformance/roles/delegator/signing.ts';
+import { keyNamed } from '../../../conformance/delegator/signing.ts';
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { suiteOn } from './suite-on.ts';
 

@@ -5,9 +5,9 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { purchasingTarget } from '../../../conformance/roles/agent/reference-target.ts';
-import { AGENT } from '../../../conformance/roles/agent/role.ts';
-import { runSuite, type SuiteOptions } from '../../../conformance/runner/suite.ts';
+import { purchasingTarget } from '../../../conformance/agent/reference-target.ts';
+import { AGENT } from '../../../conformance/agent/role.ts';
+import { runSuite, type SuiteOptions } from '../../../harness/runner/suite.ts';
 import { bundled, folder, remove } from '../../examples/a2a/agent-process.ts';
 import { searchRows, searchTest, seedOr, sizeOf } from '../../search.ts';
 import { brokenIn, erredIn, Kills } from '../kills.ts';

@@ -1,11 +1,11 @@
-/** Mutants of the agent of examples/a2a, laid over it from outside (`conformance/mutant.ts`) by `mutant-process.ts`. */
+/** Mutants of the agent of examples/a2a, laid over it from outside (`harness/mutant.ts`) by `mutant-process.ts`. */
 import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Task, TaskState } from '@a2a-js/sdk';
 import { ExtensionSupportRequiredError } from '@a2a-js/sdk/errors';
 import { DefaultRequestHandler } from '@a2a-js/sdk/server';
-import { type Mutants, mutant, variant, wrap } from '../../../conformance/mutant.ts';
 import type { agent } from '../../../examples/a2a/agent/main.ts';
+import { type Mutants, mutant, variant, wrap } from '../../../harness/mutant.ts';
 
 export type Agent = typeof agent;
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { allowedUrl } from '../../../conformance/roles/agent/origin.ts';
+import { allowedUrl } from '../../../conformance/agent/origin.ts';
 import { runConformance } from '../../../runs/library/conformance.ts';
 
 async function served(listener: RequestListener): Promise<string> {

@@ -6,7 +6,7 @@ import { json } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { runConformance } from '../../../runs/library/conformance.ts';
 import { meansIn } from '../../../runs/library/target-options.ts';
-import { flat, tester } from '../effects/tested.ts';
+import { flat, tester } from '../../effects/tested.ts';
 
 /** It finds the orders of a task only with its context. */
 const probe = tester().written(

@@ -1,6 +1,6 @@
 /** A statement as an agent in a test signs it. */
 
-import { type Key, signed } from '../../../conformance/roles/delegator/signing.ts';
+import { type Key, signed } from '../../../conformance/delegator/signing.ts';
 import { STATEMENT_TYPE } from '../../../model/delegation/extension.ts';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
 

@@ -4,7 +4,7 @@
  */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { keyNamed, signedCard } from '../../../conformance/roles/delegator/signing.ts';
+import { keyNamed, signedCard } from '../../../conformance/delegator/signing.ts';
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { signedStatement } from './signed-statement.ts';
 

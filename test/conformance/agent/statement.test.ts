@@ -1,7 +1,7 @@
 /** A statement counts only if all of section 7 of the extension's page holds. */
 import { expect, test } from 'vitest';
-import { readStatement } from '../../../conformance/roles/agent/statement.ts';
-import { keyNamed } from '../../../conformance/roles/delegator/signing.ts';
+import { readStatement } from '../../../conformance/agent/statement.ts';
+import { keyNamed } from '../../../conformance/delegator/signing.ts';
 import type { ExtensionParams } from '../../../model/delegation/extension.ts';
 import { signedStatement } from './signed-statement.ts';
 

@@ -2,10 +2,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CommandedServer } from '../../../conformance/process/targets/commanded-server.ts';
-import { AGENT } from '../../../conformance/roles/agent/role.ts';
-import { serviceTarget } from '../../../conformance/roles/agent/service-target.ts';
-import { runSuite } from '../../../conformance/runner/suite.ts';
+import { AGENT } from '../../../conformance/agent/role.ts';
+import { serviceTarget } from '../../../conformance/agent/service-target.ts';
+import { CommandedServer } from '../../../harness/process/targets/commanded-server.ts';
+import { runSuite } from '../../../harness/runner/suite.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 
 /** Asks the agent itself for its effects. */

@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { mutator } from '../../../conformance/mutant.ts';
-import { type CreateTarget, inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
-import { MUTANTS } from '../../../conformance/roles/coordinator/mutants.ts';
-import { referenceCoordinator } from '../../../conformance/roles/coordinator/reference/adapter.ts';
-import { COORDINATOR } from '../../../conformance/roles/coordinator/role.ts';
-import { runSuite } from '../../../conformance/runner/suite.ts';
+import { MUTANTS } from '../../../conformance/coordinator/mutants.ts';
+import { referenceCoordinator } from '../../../conformance/coordinator/reference/adapter.ts';
+import { COORDINATOR } from '../../../conformance/coordinator/role.ts';
+import { mutator } from '../../../harness/mutant.ts';
+import { type CreateTarget, inProcessTarget } from '../../../harness/process/targets/in-process.ts';
+import { runSuite } from '../../../harness/runner/suite.ts';
 import { isLeftOut } from '../left-out.ts';
 import { PROGRAMS, played } from '../programs.ts';
 

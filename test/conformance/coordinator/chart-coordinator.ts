@@ -1,6 +1,6 @@
 /** The model's head and legs as a running coordinator, which notes each state and transition that it passes. */
 import type { EventObject } from 'xstate';
-import type { CreateTarget } from '../../../conformance/process/targets/in-process.ts';
+import type { CreateTarget } from '../../../harness/process/targets/in-process.ts';
 import type { Answer, Child, Composite } from '../../../kit/coordinator/ports.ts';
 import { foldHolds, foldsOf } from '../../../model/composite/coordinator.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';

@@ -1,12 +1,13 @@
 /**
- * Derives `conformance/roles/coordinator/chart-paths.ts`. The statecharts run as a coordinator, and a breadth-first search
+ * Derives `conformance/coordinator/chart-paths.ts`. The statecharts run as a coordinator, and a breadth-first search
  * adds one fault at a time to each schedule that took them through a new transition.
  */
-import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
-import type { Fault } from '../../../conformance/roles/coordinator/faults.ts';
-import { type Path, playPath } from '../../../conformance/roles/coordinator/paths.ts';
-import type { ChildSpec } from '../../../conformance/roles/coordinator/scenario.ts';
-import { CoordinatorTrial } from '../../../conformance/roles/coordinator/trial.ts';
+
+import type { Fault } from '../../../conformance/coordinator/faults.ts';
+import { type Path, playPath } from '../../../conformance/coordinator/paths.ts';
+import type { ChildSpec } from '../../../conformance/coordinator/scenario.ts';
+import { CoordinatorTrial } from '../../../conformance/coordinator/trial.ts';
+import { inProcessTarget } from '../../../harness/process/targets/in-process.ts';
 import { chartCoordinator } from './chart-coordinator.ts';
 
 const SHAPES: readonly ChildSpec[][] = [

@@ -1,7 +1,7 @@
 /** The stored paths are what the statecharts do, and reach all of them that the contract can. */
 import { expect, test } from 'vitest';
-import { CHART_PATHS, CHART_STATES, CHART_TRANSITIONS } from '../../../conformance/roles/coordinator/chart-paths.ts';
-import { pathCoverage } from '../../../conformance/roles/coordinator/paths.ts';
+import { CHART_PATHS, CHART_STATES, CHART_TRANSITIONS } from '../../../conformance/coordinator/chart-paths.ts';
+import { pathCoverage } from '../../../conformance/coordinator/paths.ts';
 import { fullTest } from '../../level.ts';
 import { CHARTS, placeOf } from './chart-coordinator.ts';
 import { chartPathsFile, walk } from './path-cover.ts';
@@ -19,7 +19,7 @@ test('the statecharts pass each path, through the states and transitions that it
 });
 
 fullTest('the stored paths are those that the search derives', async () => {
-  await expect(await chartPathsFile()).toMatchFileSnapshot('../../../conformance/roles/coordinator/chart-paths.ts');
+  await expect(await chartPathsFile()).toMatchFileSnapshot('../../../conformance/coordinator/chart-paths.ts');
 });
 
 /** What is left needs a mutation (M-36), a child that changes its vote, or a join rule that the contract does not have. */

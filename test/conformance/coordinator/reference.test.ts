@@ -3,7 +3,7 @@ import { setImmediate as breathe } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { Coordinator, type Join, type Ports } from '../../../kit/coordinator/coordinator.ts';
 import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
-import { MemoryLog } from '../../vendor/parties.ts';
+import { MemoryLog } from '../../kit/parties.ts';
 
 const RETRIES = 10;
 

@@ -1,8 +1,8 @@
 /** The lists of cases and of faulty implementations fit together: for delegators and for agents. */
 import { describe, expect, it } from 'vitest';
-import { AGENT_RULES, DELEGATOR_RULES } from '../../../conformance/contract/compensation-rules.ts';
-import { CASES as AGENT_CASES } from '../../../conformance/roles/agent/cases/index.ts';
-import { CASES } from '../../../conformance/roles/delegator/cases/index.ts';
+import { CASES as AGENT_CASES } from '../../../conformance/agent/cases/index.ts';
+import { CASES } from '../../../conformance/delegator/cases/index.ts';
+import { AGENT_RULES, DELEGATOR_RULES } from '../../../harness/contract/compensation-rules.ts';
 import { isClauseId } from '../../../model/registry/index.ts';
 import { EXPECTED as AGENT_MUTANTS } from '../agent/expected.ts';
 import { EXPECTED as DELEGATOR_MUTANTS } from './expected.ts';

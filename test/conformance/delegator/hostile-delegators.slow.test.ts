@@ -1,10 +1,10 @@
 /** Whatever a delegator sends to the played agent, the harness lives, and its verdict says what was wrong. */
 import { connect } from 'node:net';
 import { expect, test } from 'vitest';
-import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
-import { ORGANIZATION } from '../../../conformance/roles/delegator/cards.ts';
-import { DELEGATOR } from '../../../conformance/roles/delegator/role.ts';
-import { runSuite } from '../../../conformance/runner/suite.ts';
+import { ORGANIZATION } from '../../../conformance/delegator/cards.ts';
+import { DELEGATOR } from '../../../conformance/delegator/role.ts';
+import { inProcessTarget } from '../../../harness/process/targets/in-process.ts';
+import { runSuite } from '../../../harness/runner/suite.ts';
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 
 /** What the case `canceled` sees of a delegator that keeps its budget, and sends these bytes instead of its order. */

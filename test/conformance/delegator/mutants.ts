@@ -1,12 +1,12 @@
-/** Mutants of the delegator of examples/a2a, laid over it from outside (`conformance/mutant.ts`). */
+/** Mutants of the delegator of examples/a2a, laid over it from outside (`harness/mutant.ts`). */
 import { randomUUID } from 'node:crypto';
 import canonicalize from 'canonicalize';
 import { decodeJwt } from 'jose';
-import { type Mutant, type Mutants, mutant, variant, wrap } from '../../../conformance/mutant.ts';
 import type { Adapter } from '../../../examples/a2a/delegator/adapter.ts';
 import { type AgentLink, TakenForWork } from '../../../examples/a2a/delegator/agent-link.ts';
 import { Delegator, IdentityLost } from '../../../examples/a2a/delegator/delegator.ts';
 import { isOpen, Records } from '../../../examples/a2a/delegator/records.ts';
+import { type Mutant, type Mutants, mutant, variant, wrap } from '../../../harness/mutant.ts';
 import type { CompensationAnswer } from '../../../model/delegation/extension.ts';
 
 type Change = (delegator: Delegator, memory: Map<string, unknown>) => void;

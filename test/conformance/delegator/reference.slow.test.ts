@@ -1,7 +1,7 @@
 /** The delegator of examples/a2a keeps every clause of every case, over A2A and with real kills. */
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { DELEGATOR } from '../../../conformance/roles/delegator/role.ts';
+import { DELEGATOR } from '../../../conformance/delegator/role.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { bundled, remove } from '../../examples/a2a/agent-process.ts';
 import { byLevel, sample } from '../../level.ts';

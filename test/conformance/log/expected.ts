@@ -3,9 +3,9 @@
  * violates, but LIN may accompany any of the others; `rules` are among those that it breaks.
  */
 
-import type { LogMutant } from '../../../conformance/roles/log/builtin.ts';
-import type { LogRule } from '../../../conformance/roles/log/contract/rules.ts';
-import type { LogProperty } from '../../../conformance/roles/log/judge-history.ts';
+import type { LogMutant } from '../../../conformance/log/builtin.ts';
+import type { LogRule } from '../../../conformance/log/contract/rules.ts';
+import type { LogProperty } from '../../../conformance/log/judge-history.ts';
 
 interface Expected {
   readonly properties: readonly LogProperty[];

@@ -1,7 +1,7 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import type { Operation, Read, Write } from '../../../conformance/roles/log/history.ts';
-import { judgeHistory } from '../../../conformance/roles/log/judge-history.ts';
+import type { Operation, Read, Write } from '../../../conformance/log/history.ts';
+import { judgeHistory } from '../../../conformance/log/judge-history.ts';
 import type { Decision } from '../../../model/names.ts';
 
 interface State {

@@ -2,11 +2,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { HttpCommands } from '../../../conformance/process/targets/http.ts';
-import { LOG } from '../../../conformance/roles/log/role.ts';
-import { examine } from '../../../conformance/runner/doctor.ts';
-import { targetNamed } from '../../../conformance/runner/named-target.ts';
-import { runSuite } from '../../../conformance/runner/suite.ts';
+import { LOG } from '../../../conformance/log/role.ts';
+import type { HttpCommands } from '../../../harness/process/targets/http.ts';
+import { examine } from '../../../harness/runner/doctor.ts';
+import { targetNamed } from '../../../harness/runner/named-target.ts';
+import { runSuite } from '../../../harness/runner/suite.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 
 export async function judged(

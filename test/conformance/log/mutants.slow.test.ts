@@ -1,6 +1,6 @@
 /** Right logs pass every case, and each mutant meets the case that is recorded as killing it. `mutants.full.test.ts` is the search. */
 import { expect, test } from 'vitest';
-import { LOG_MUTANTS } from '../../../conformance/roles/log/builtin.ts';
+import { LOG_MUTANTS } from '../../../conformance/log/builtin.ts';
 import { Kills } from '../kills.ts';
 import { EXPECTED } from './expected.ts';
 import { suiteOn } from './suite.ts';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import type { HttpCommands } from '../../../conformance/process/targets/http.ts';
+import type { HttpCommands } from '../../../harness/process/targets/http.ts';
 import { isListening } from '../../../io/address.ts';
 import { signal } from '../../../io/launch/tree.ts';
 import { freePort } from '../../free-port.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
-import { throughProxy } from '../../../conformance/roles/log/cases/troubles.ts';
+import { throughProxy } from '../../../conformance/log/cases/troubles.ts';
 import { NotJudged } from '../../../io/could-not-run.ts';
 import { TcpProxy } from '../../../io/tcp-proxy.ts';
 import { mysqlSettings } from '../../../kit/log/mysql-settings.ts';

@@ -1,7 +1,7 @@
 /** The suite for logs on a built-in one. */
-import { LOG } from '../../../conformance/roles/log/role.ts';
-import { targetNamed } from '../../../conformance/runner/named-target.ts';
-import { runSuite } from '../../../conformance/runner/suite.ts';
+import { LOG } from '../../../conformance/log/role.ts';
+import { targetNamed } from '../../../harness/runner/named-target.ts';
+import { runSuite } from '../../../harness/runner/suite.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 
 export async function suiteOn(name: string, only?: readonly string[]): Promise<ConformanceResult> {

@@ -2,7 +2,7 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { storeTarget } from '../../../conformance/roles/log/stores/store-target.ts';
+import { storeTarget } from '../../../conformance/log/stores/store-target.ts';
 import { addressText } from '../../../io/address.ts';
 import { ETCD } from '../../../kit/log/etcd.ts';
 import { MYSQL } from '../../../kit/log/mysql.ts';

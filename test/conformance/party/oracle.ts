@@ -1,9 +1,9 @@
 /** The oracle of `test party`: a role's own machine under real XState must pass, and its mutants must fail. */
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
-import { adaptedParty } from '../../../conformance/roles/party/objects.ts';
-import { PartyRun } from '../../../conformance/roles/party/run.ts';
+import { adaptedParty } from '../../../conformance/party/objects.ts';
+import { PartyRun } from '../../../conformance/party/run.ts';
+import { inProcessTarget } from '../../../harness/process/targets/in-process.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
 import { type Reaction, SystemRefused } from '../../../model/system/model.ts';
 import { systemPieces } from '../../../model/system/pieces.ts';

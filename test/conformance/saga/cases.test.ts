@@ -1,8 +1,8 @@
 /** What the cases say of themselves. */
 import { expect, test } from 'vitest';
-import { CASES } from '../../../conformance/roles/saga/cases/index.ts';
-import { SAGA_RULES } from '../../../conformance/roles/saga/contract/rules.ts';
-import { workflowSchema } from '../../../conformance/roles/saga/contract/workflow.ts';
+import { CASES } from '../../../conformance/saga/cases/index.ts';
+import { SAGA_RULES } from '../../../conformance/saga/contract/rules.ts';
+import { workflowSchema } from '../../../conformance/saga/contract/workflow.ts';
 
 import { isClauseId } from '../../../model/registry/index.ts';
 import { readWorkflowDocument } from '../../../model/saga/workflow-document.ts';

@@ -1,7 +1,7 @@
 /** An orchestrator meets a workflow of the suite only if it has named it on purpose. */
 import { expect, test } from 'vitest';
-import { SAGA } from '../../../conformance/roles/saga/role.ts';
-import { suiteWorkflowsIn } from '../../../conformance/roles/saga/workflows.ts';
+import { SAGA } from '../../../conformance/saga/role.ts';
+import { suiteWorkflowsIn } from '../../../conformance/saga/workflows.ts';
 import { builtin, introducing, suiteOn } from '../wrapped.ts';
 
 const declaring = (...workflows: readonly string[]) => introducing(builtin(SAGA), { capabilities: { workflows } });

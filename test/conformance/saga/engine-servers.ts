@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import { SAGA } from '../../../conformance/roles/saga/role.ts';
+import { SAGA } from '../../../conformance/saga/role.ts';
 import { freePort } from '../../free-port.ts';
 import { installed } from '../../installed.ts';
 import { Postgres, serverFolder } from '../../runs/queue/postgres.ts';

@@ -2,7 +2,7 @@
  * Each mutant of the orchestrator, and the clauses that the named cases must find broken: no other ones. The first list has
  * those that its change breaks by docs/orchestrator-contract.md. The second has what follows from that, and was taken from a run.
  */
-import type { SagaMutant } from '../../../conformance/roles/saga/builtin.ts';
+import type { SagaMutant } from '../../../conformance/saga/builtin.ts';
 import type { Expected } from '../kills.ts';
 
 const row = (mutant: SagaMutant, from: string, own: readonly string[], follows: readonly string[] = []) => ({

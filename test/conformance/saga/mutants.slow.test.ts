@@ -1,7 +1,7 @@
 /** The reference keeps every clause, and each mutant meets the case that is recorded as killing it. `mutants.full.test.ts` is the search. */
 import { expect, test } from 'vitest';
-import { SAGA_MUTANTS } from '../../../conformance/roles/saga/builtin.ts';
-import { CASES } from '../../../conformance/roles/saga/cases/index.ts';
+import { SAGA_MUTANTS } from '../../../conformance/saga/builtin.ts';
+import { CASES } from '../../../conformance/saga/cases/index.ts';
 import { fullTest, sample, unlessCostly } from '../../level.ts';
 import { Kills } from '../kills.ts';
 import { EXPECTED } from './expected.ts';

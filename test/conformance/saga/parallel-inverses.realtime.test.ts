@@ -1,8 +1,8 @@
 /** SAGA-43 is broken only by an inverse that begins after the refusal of another one was delivered. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import type { CreateTarget } from '../../../conformance/process/targets/in-process.ts';
-import { SAGA } from '../../../conformance/roles/saga/role.ts';
+import { SAGA } from '../../../conformance/saga/role.ts';
+import type { CreateTarget } from '../../../harness/process/targets/in-process.ts';
 import { suiteOn } from '../wrapped.ts';
 
 type Undo = (step: string) => Promise<unknown>;

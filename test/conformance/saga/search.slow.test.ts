@@ -1,7 +1,7 @@
 /** Generated schedules, a team's own workflow, and what a target of 0.1 is told about the answers of 0.2. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { SAGA } from '../../../conformance/roles/saga/role.ts';
+import { SAGA } from '../../../conformance/saga/role.ts';
 import { workflowSchema } from '../../../model/saga/workflow-document.ts';
 import { byLevel } from '../../level.ts';
 import { seedOr, sizeOf } from '../../search.ts';

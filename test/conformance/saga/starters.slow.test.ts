@@ -1,7 +1,7 @@
 /** The starters that `finality init saga` writes, as processes that are really killed, and over each transport. */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { CASES } from '../../../conformance/roles/saga/cases/index.ts';
+import { CASES } from '../../../conformance/saga/cases/index.ts';
 import { freePort } from '../../free-port.ts';
 import { fullTest } from '../../level.ts';
 import { sagaSuiteOn } from './suite.ts';

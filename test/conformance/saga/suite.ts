@@ -2,11 +2,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { HttpCommands } from '../../../conformance/process/targets/http.ts';
-import { SAGA } from '../../../conformance/roles/saga/role.ts';
-import { targetNamed } from '../../../conformance/runner/named-target.ts';
-import { runSuite, type SuiteOptions } from '../../../conformance/runner/suite.ts';
-import { type SavedSchedule, savedSchedules } from '../../../conformance/search/saved.ts';
+import { SAGA } from '../../../conformance/saga/role.ts';
+import type { HttpCommands } from '../../../harness/process/targets/http.ts';
+import { targetNamed } from '../../../harness/runner/named-target.ts';
+import { runSuite, type SuiteOptions } from '../../../harness/runner/suite.ts';
+import { type SavedSchedule, savedSchedules } from '../../../harness/search/saved.ts';
 import type { ConformanceResult, FoundScheduleResult } from '../../../properties/results/result.ts';
 
 /** Most of the time of a case is waiting. */

@@ -1,6 +1,6 @@
 /** Every rule about answers has an answer that breaks it, and a twin that does not. */
 import { describe, expect, test } from 'vitest';
-import { findingsIn, type Known, type Names, type Said } from '../../../conformance/roles/sink/answer-rules.ts';
+import { findingsIn, type Known, type Names, type Said } from '../../../conformance/sink/answer-rules.ts';
 
 const PROMISE: Names = {
   sinkId: 'sink',

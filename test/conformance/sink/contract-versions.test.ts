@@ -1,6 +1,6 @@
 /** The version of the contract is agreed in `initialize`. A later demand on the form of messages only warns an older sink. */
 import { expect, test } from 'vitest';
-import { SINK } from '../../../conformance/roles/sink/role.ts';
+import { SINK } from '../../../conformance/sink/role.ts';
 import { answering, builtin, introducing, suiteOn } from '../wrapped.ts';
 
 const MEMBERS = { only: ['members-that-it-does-not-know'] };

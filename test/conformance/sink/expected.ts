@@ -2,7 +2,7 @@
  * What each mutant of the sink must break. Each set is derived from the registry's row (or the field case, or the contract's own
  * table) and was committed before the suite first ran on the mutant. `implied.ts` says what follows from a broken clause.
  */
-import type { MailMutant, SinkMutant } from '../../../conformance/roles/sink/builtin.ts';
+import type { MailMutant, SinkMutant } from '../../../conformance/sink/builtin.ts';
 import type { Expected } from '../kills.ts';
 
 const row = (mutant: SinkMutant, from: string, ...breaks: readonly string[]) => ({ mutant, from, breaks });

@@ -1,8 +1,8 @@
 /** Every model-written fault is caught, by the case that has been seen to catch it, on a labelled clause. */
 import { describe, expect, test } from 'vitest';
-import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
-import { SINK } from '../../../conformance/roles/sink/role.ts';
-import { runSuite } from '../../../conformance/runner/suite.ts';
+import { SINK } from '../../../conformance/sink/role.ts';
+import { inProcessTarget } from '../../../harness/process/targets/in-process.ts';
+import { runSuite } from '../../../harness/runner/suite.ts';
 import { isLeftOut } from '../left-out.ts';
 import { BATCHES, caughtBy, faultsOf, faultySink, names } from './model-written-sinks.ts';
 

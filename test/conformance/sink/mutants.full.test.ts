@@ -3,8 +3,8 @@
  * and `.ci/search` all of them. `mutants.slow.test.ts` replays every mutant.
  */
 import { expect, test } from 'vitest';
-import { mailSink } from '../../../conformance/roles/sink/builtin.ts';
-import { SINK } from '../../../conformance/roles/sink/role.ts';
+import { mailSink } from '../../../conformance/sink/builtin.ts';
+import { SINK } from '../../../conformance/sink/role.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { killTablePage } from '../../../scripts/kill-table-page.ts';
 import { sampleOf, searchRows, searchTest } from '../../search.ts';

@@ -1,6 +1,6 @@
 /** Each mutant of the sink meets the case that is recorded as killing it. `mutants.full.test.ts` is the search. */
 import { expect, test } from 'vitest';
-import { mailSink, SINK_MUTANTS } from '../../../conformance/roles/sink/builtin.ts';
+import { mailSink, SINK_MUTANTS } from '../../../conformance/sink/builtin.ts';
 import { unlessCostly } from '../../level.ts';
 import { Kills } from '../kills.ts';
 import { EXPECTED, EXPECTED_OF_MAIL } from './expected.ts';

@@ -1,10 +1,10 @@
 /**
- * Paths through the child machine of the reference for `conformance/roles/sink/cases/child-paths.ts`: simple paths, as `@xstate/test` finds
+ * Paths through the child machine of the reference for `conformance/sink/cases/child-paths.ts`: simple paths, as `@xstate/test` finds
  * them, each with one event more, and of these as few as take every transition that can be brought about from outside.
  */
 import { getSimplePaths } from '@xstate/test';
 import type { AnyMachineSnapshot, EventObject } from 'xstate';
-import { PATH_EVENTS, type PathEvent, stepsOf } from '../../../conformance/roles/sink/cases/path-steps.ts';
+import { PATH_EVENTS, type PathEvent, stepsOf } from '../../../conformance/sink/cases/path-steps.ts';
 import { parseDraft } from '../../../model/composite/draft.ts';
 import { childMachine } from '../../../model/composite/variants/child.ts';
 import { stateKey } from '../../../model/machine/chart-states.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { inProcessTarget, type TargetHost } from '../../../conformance/process/targets/in-process.ts';
-import { referenceSink } from '../../../conformance/roles/sink/builtin.ts';
-import { SINK } from '../../../conformance/roles/sink/role.ts';
-import { runSuite } from '../../../conformance/runner/suite.ts';
+import { referenceSink } from '../../../conformance/sink/builtin.ts';
+import { SINK } from '../../../conformance/sink/role.ts';
+import { inProcessTarget, type TargetHost } from '../../../harness/process/targets/in-process.ts';
+import { runSuite } from '../../../harness/runner/suite.ts';
 import type { Row } from '../../../kit/sink/index.ts';
 
 /** The values of one table in what was written. */

@@ -1,6 +1,6 @@
 /** A refusal must have the code that the draft fixes for it, and may have any code where the draft fixes none. */
 import { expect, test } from 'vitest';
-import { SINK } from '../../../conformance/roles/sink/role.ts';
+import { SINK } from '../../../conformance/sink/role.ts';
 import { answering, builtin, suiteOn } from '../wrapped.ts';
 
 const recoded = (codes: Readonly<Record<string, string | undefined>>) =>

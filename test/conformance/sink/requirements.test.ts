@@ -7,11 +7,11 @@ import {
   MACHINE_STATES,
   MACHINE_TRANSITIONS,
   NOT_WALKED,
-} from '../../../conformance/roles/sink/cases/child-paths.ts';
-import { CASES } from '../../../conformance/roles/sink/cases/index.ts';
-import { stepsOf } from '../../../conformance/roles/sink/cases/path-steps.ts';
-import { isRule } from '../../../conformance/roles/sink/contract/rules.ts';
-import { REQUIREMENTS } from '../../../conformance/roles/sink/requirements.ts';
+} from '../../../conformance/sink/cases/child-paths.ts';
+import { CASES } from '../../../conformance/sink/cases/index.ts';
+import { stepsOf } from '../../../conformance/sink/cases/path-steps.ts';
+import { isRule } from '../../../conformance/sink/contract/rules.ts';
+import { REQUIREMENTS } from '../../../conformance/sink/requirements.ts';
 import { isClauseId } from '../../../model/registry/index.ts';
 import { childPathsFile } from './path-cover.ts';
 
@@ -42,10 +42,7 @@ describe('the requirements of draft-das-composite-execution-finality-01', () => 
 
 describe('paths through the child machine', () => {
   test('are those that the machine has (`npm run pages:paths` writes them)', () => {
-    const written = readFileSync(
-      new URL('../../../conformance/roles/sink/cases/child-paths.ts', import.meta.url),
-      'utf8',
-    );
+    const written = readFileSync(new URL('../../../conformance/sink/cases/child-paths.ts', import.meta.url), 'utf8');
     const plain = (text: string) => text.replaceAll(/\s+/g, '').replaceAll(',]', ']').replaceAll(',}', '}');
     expect(plain(written)).toBe(plain(childPathsFile()));
   });

@@ -1,7 +1,7 @@
 /** The suite passes the reference sinks and each right variant. In `.ci/full` the cases are dealt out among the variants. */
 import { describe, expect, test } from 'vitest';
-import { mailSink, type SinkMutant } from '../../../conformance/roles/sink/builtin.ts';
-import { CASES } from '../../../conformance/roles/sink/cases/index.ts';
+import { mailSink, type SinkMutant } from '../../../conformance/sink/builtin.ts';
+import { CASES } from '../../../conformance/sink/cases/index.ts';
 import { sizeOf } from '../../search.ts';
 import { withoutWorld } from '../capabilities.ts';
 import { brokenIn } from '../kills.ts';

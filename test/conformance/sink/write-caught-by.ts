@@ -1,8 +1,8 @@
 /** Writes which case catches which model-written fault (`test/corpus/sink/caught-by.json`), and names those that none does. */
 import { writeFileSync } from 'node:fs';
-import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
-import { SINK } from '../../../conformance/roles/sink/role.ts';
-import { runSuite } from '../../../conformance/runner/suite.ts';
+import { SINK } from '../../../conformance/sink/role.ts';
+import { inProcessTarget } from '../../../harness/process/targets/in-process.ts';
+import { runSuite } from '../../../harness/runner/suite.ts';
 import { BATCHES, faultsOf, faultySink, names } from './model-written-sinks.ts';
 
 const known = new Map();

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test } from 'vitest';
-import { ownProgram } from '../../../conformance/process/targets/own-program.ts';
+import { ownProgram } from '../../../harness/process/targets/own-program.ts';
 import { runConformance } from '../../../runs/library/conformance.ts';
 import { doctor } from '../../../runs/library/doctor.ts';
 import { folder as commandFolder } from '../../bin/folder.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { systemFile, systemOf } from '../../../conformance/roles/system/target.ts';
+import { systemFile, systemOf } from '../../../conformance/system/target.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { runConformance } from '../../../runs/library/conformance.ts';
 import { seedOr } from '../../search.ts';

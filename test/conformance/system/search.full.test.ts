@@ -2,7 +2,7 @@
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { GENERATOR } from '../../../conformance/roles/system/generator.ts';
+import { GENERATOR } from '../../../conformance/system/generator.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { runConformance } from '../../../runs/library/conformance.ts';
 import { folder } from '../../bin/folder.ts';

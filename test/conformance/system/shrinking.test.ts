@@ -1,9 +1,9 @@
 /** Two faults of which neither can be left out give way to one that fails alike. */
 import { expect, test } from 'vitest';
-import { GENERATOR, learntSchema } from '../../../conformance/roles/system/generator.ts';
-import type { Scenario } from '../../../conformance/roles/system/scenario.ts';
-import { scheduleText } from '../../../conformance/search/faults.ts';
-import { shrunkSchedule } from '../../../conformance/search/shrink.ts';
+import { GENERATOR, learntSchema } from '../../../conformance/system/generator.ts';
+import type { Scenario } from '../../../conformance/system/scenario.ts';
+import { scheduleText } from '../../../harness/search/faults.ts';
+import { shrunkSchedule } from '../../../harness/search/shrink.ts';
 
 const learnt = learntSchema.parse({ sinks: ['bank', 'hotel'] });
 const pair = [

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { failedIn, only, reasonIn, tester } from '../../conformance/effects/tested.ts';
+import { failedIn, only, reasonIn, tester } from '../../effects/tested.ts';
 import { sizeOf } from '../../search.ts';
 
 const cwd = fileURLToPath(new URL('../../../examples/a2a/buyer', import.meta.url));

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Parsed } from '../../../model/input.ts';
 import { readWorkflowDocument } from '../../../model/saga/workflow-document.ts';
 import { Journal } from '../../../sims/recovery/journal.ts';
-import { checked } from '../../sims/traces/words.ts';
+import { checked } from '../../sims/trace-checker/words.ts';
 import { ENCODINGS } from '../saved-forms.ts';
 
 const FILES: Readonly<Record<string, string | object>> = {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { assign, createMachine, emit, enqueueActions, fromPromise, log, raise } from 'xstate';
 import { always, eventually } from '../../../model/authoring.ts';
 import type { World } from '../../../model/system/model.ts';
-import { isIn, verdictsOf, verified } from '../../sims/open/fixture.ts';
+import { isIn, verdictsOf, verified } from '../../sims/generic-engine/fixture.ts';
 
 interface Given {
   readonly context: Record<string, number | undefined>;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { assign, cancel, createMachine, raise, sendTo, setup } from 'xstate';
 import { always, defineSystem, messages } from '../../../index.ts';
-import { verified } from '../../sims/open/fixture.ts';
+import { verified } from '../../sims/generic-engine/fixture.ts';
 
 const { send, reply } = messages<Record<string, { type: string }>>();
 const GO = [{ type: 'GO' }];

@@ -4,7 +4,7 @@ import { assign, createMachine, initialTransition, transition } from 'xstate';
 import { always } from '../../../index.ts';
 import type { World } from '../../../model/system/model.ts';
 import { assignedBy } from '../../../model/system/short-cut.ts';
-import { isIn, verdictsOf } from '../../sims/open/fixture.ts';
+import { isIn, verdictsOf } from '../../sims/generic-engine/fixture.ts';
 
 type Given = { context: { n: number; m: number }; event: { by: number } };
 

@@ -8,13 +8,13 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import pg from 'pg';
 import { afterAll, expect, test, vi } from 'vitest';
-import { Issuer } from '../../../conformance/played/issuer.ts';
+import { Issuer } from '../../../harness/played/issuer.ts';
 import { identityOf, openDecisionLog } from '../../../kit/log/open-log.ts';
 import { type HookCall, openJournal, type SinkClock } from '../../../kit/sink/index.ts';
 import { Servers } from '../../conformance/log/servers.ts';
-import { served } from '../../vendor/hooks/opened.ts';
-import { KEYS, SINK_ID } from '../../vendor/parties.ts';
-import { scene } from '../../vendor/scene.ts';
+import { served } from '../../conformance/sink/hooks/opened.ts';
+import { KEYS, SINK_ID } from '../../kit/parties.ts';
+import { scene } from '../../kit/scene.ts';
 
 const [folder, servers] = [mkdtempSync(join(tmpdir(), 'finality-released-')), new Servers()];
 const textOf = (name: string): string => readFileSync(join(folder, name), 'utf8');

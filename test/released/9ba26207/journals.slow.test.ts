@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, expect, test } from 'vitest';
 import { type HookCall, openJournal } from '../../../kit/sink/index.ts';
-import { served } from '../../vendor/hooks/opened.ts';
-import { scene } from '../../vendor/scene.ts';
+import { served } from '../../conformance/sink/hooks/opened.ts';
+import { scene } from '../../kit/scene.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-released-'));
 cpSync(new URL('journals', import.meta.url), folder, { recursive: true });

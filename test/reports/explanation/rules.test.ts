@@ -1,6 +1,5 @@
 /** Every rule that can be broken has a harm, a cause and a fix, and they follow from that rule and from what was seen. */
 import { describe, expect, test } from 'vitest';
-import { ROLES } from '../../../conformance/roles/index.ts';
 import { CLAUSES } from '../../../model/registry/index.ts';
 import { ALL_PROPERTIES } from '../../../properties/registry.ts';
 import { REASONS, type Reason, reason } from '../../../properties/results/reasons/index.ts';
@@ -9,6 +8,7 @@ import { causesOf, explain } from '../../../reports/explanation/index.ts';
 import { ADVICE, HARMS, type Row } from '../../../reports/explanation/rules/index.ts';
 import { PLAIN } from '../../../reports/paint.ts';
 import { explanationLines } from '../../../reports/text/failure.ts';
+import { ROLES } from '../../../runs/roles.ts';
 
 const RULES = [
   ...ROLES.map(

@@ -1,11 +1,11 @@
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
-import { EFFECTS, ROLES } from '../../../conformance/roles/index.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { oneLine } from '../../../reports/characters.ts';
 import { countsAt } from '../../../reports/conformance-checks.ts';
 import { PLAIN } from '../../../reports/paint.ts';
 import { conformanceText } from '../../../reports/text/conformance.ts';
+import { EFFECTS, ROLES } from '../../../runs/roles.ts';
 import { anyConformance, anyText } from '../arbitraries.ts';
 
 test.prop([anyConformance])(

@@ -1,6 +1,6 @@
 /** The suite inside a test runner: this very file is one use of it. */
 import { describe, expect, it, vi } from 'vitest';
-import { referenceSink } from '../../../conformance/roles/sink/builtin.ts';
+import { referenceSink } from '../../../conformance/sink/builtin.ts';
 import {
   type DecisionLog,
   type DescribeOptions,

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { createJiti } from 'jiti';
 import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { referenceSink } from '../../../conformance/roles/sink/builtin.ts';
+import { referenceSink } from '../../../conformance/sink/builtin.ts';
 import * as finality from '../../../index.ts';
 import {
   check,

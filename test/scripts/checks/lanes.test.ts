@@ -17,8 +17,8 @@ test('no test file is outside every lane', () => {
 });
 
 test.each([
-  ['test/conformance/effects/clock/a.full.test.ts', 'effects'],
-  ['test/conformance/effects-of-old/a.test.ts', 'roles'],
+  ['test/effects/clock/a.full.test.ts', 'effects'],
+  ['test/conformance/sink-of-old/a.test.ts', 'roles'],
   ['test/a.test.ts', 'command'],
   ['test/new-folder/a.test.ts', undefined],
 ])('the lane of %s is %s', (path, lane) => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parseDraft } from '../../../model/composite/draft.ts';
 import { compareRuns } from '../../../sims/authors/compared-runs.ts';
 import { inThisThread } from '../../../sims/workers/jobs.ts';
-import { actOf } from '../explorer/acts.ts';
+import { actOf } from '../model-checker/acts.ts';
 
 async function compared(a: string, b: string) {
   const [first, second] = [parseDraft(a), parseDraft(b)];

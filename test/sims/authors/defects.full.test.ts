@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { DEFECTS, type Defect } from '../../../sims/authors/defects.ts';
-import { wayOf } from '../../../sims/explorer/counterexample.ts';
-import { BOUNDLESS, type SearchOptions } from '../../../sims/explorer/explored.ts';
-import { Rows } from '../../../sims/explorer/rows.ts';
-import { explore } from '../../../sims/explorer/search.ts';
-import { compositeAssembly } from '../../../sims/systems/composite/explored/assembly.ts';
-import { CALM } from '../../../sims/systems/composite/explored/bounds.ts';
-import { isJudgedByStep } from '../../../sims/systems/composite/explored/observer.ts';
+import { wayOf } from '../../../sims/model-checker/counterexample.ts';
+import { BOUNDLESS, type SearchOptions } from '../../../sims/model-checker/explored.ts';
+import { Rows } from '../../../sims/model-checker/rows.ts';
+import { explore } from '../../../sims/model-checker/search.ts';
+import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
+import { CALM } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { isJudgedByStep } from '../../../sims/systems/composite/model-checked/observer.ts';
 import { sampleOf } from '../../search.ts';
-import { actOf } from '../explorer/acts.ts';
+import { actOf } from '../model-checker/acts.ts';
 
 const BY_STEP = PROPERTIES.filter(isJudgedByStep);
 

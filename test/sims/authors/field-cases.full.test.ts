@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import type { PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
+import { scenario } from '../../../sims/composite/scenario.ts';
 import { addBlocks, type BlockResult, Campaign, NOTHING } from '../../../sims/run/campaign.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
-import { scenario } from '../../../sims/systems/composite/scenario.ts';
 import { IS_SEARCH, sampleOf } from '../../search.ts';
 import { draftNamed, strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';

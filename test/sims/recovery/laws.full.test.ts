@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import type { RecoveryCommand, RecoverySaga } from '../../../properties/results/recovery.ts';
 import { Journal } from '../../../sims/recovery/journal.ts';
 import { recoveryOf } from '../../../sims/recovery/recovery.ts';
-import { TraceCheck } from '../../../sims/traces/trace-check.ts';
+import { TraceCheck } from '../../../sims/trace-checker/trace-check.ts';
 import { type Lines, traceBytes } from '../../properties/field-words.ts';
 import { CLOSURE_CASES } from '../../properties/saga/closures.ts';
 import { SAGA_FIELD_CASES } from '../../properties/saga/field-cases.ts';

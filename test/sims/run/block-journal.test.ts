@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { blockValue, journaled, readBlock } from '../../../sims/run/block-journal.ts';
 import { Campaign, scenarioOf } from '../../../sims/run/campaign.ts';
 import { playedAgain } from '../../../sims/run/corpus.ts';
-import { MAIN_SCENARIOS } from '../../../sims/systems/composite/scenario.ts';
 import { inThisThread } from '../../../sims/workers/jobs.ts';
 import { strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';

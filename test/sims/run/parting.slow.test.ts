@@ -1,11 +1,11 @@
 /** What a right draft does where a wrong one goes wrong. */
 import { describe, expect, test } from 'vitest';
 import type { PropertyId } from '../../../properties/property.ts';
+import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { Campaign, scenarioOf } from '../../../sims/run/campaign.ts';
 import { partingOf } from '../../../sims/run/parting.ts';
 import { cutAt } from '../../../sims/run/run.ts';
 import { shrink } from '../../../sims/run/shrink.ts';
-import { MAIN_SCENARIOS } from '../../../sims/systems/composite/scenario.ts';
 import { strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
 

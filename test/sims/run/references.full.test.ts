@@ -1,8 +1,8 @@
 /** The default search: seeded runs of the three references violate nothing that is required, whatever the seed is. */
 import { expect, test } from 'vitest';
+import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { Campaign, type CampaignPlan, scenarioOf } from '../../../sims/run/campaign.ts';
 import type { System } from '../../../sims/system.ts';
-import { MAIN_SCENARIOS } from '../../../sims/systems/composite/scenario.ts';
 import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
 import { DelegationSystem } from '../../../sims/systems/delegation/system.ts';
 import { SAGA_SCENARIOS } from '../../../sims/systems/saga/scenario.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { judgeReplay } from '../../../sims/run/failure.ts';
 import { runTape } from '../../../sims/run/run.ts';
 import { searchCampaign } from '../../../sims/run/search.ts';
-import { MAIN_SCENARIOS } from '../../../sims/systems/composite/scenario.ts';
 import { inThisThread } from '../../../sims/workers/jobs.ts';
 import { strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { Campaign, scenarioOf } from '../../../sims/run/campaign.ts';
 import { compareLengths, cutAt, lengthOf, runTape } from '../../../sims/run/run.ts';
 import { shrink } from '../../../sims/run/shrink.ts';
-import { MAIN_SCENARIOS } from '../../../sims/systems/composite/scenario.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';

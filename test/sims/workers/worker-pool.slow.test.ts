@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../../model/composite/draft.ts';
+import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { Campaign } from '../../../sims/run/campaign.ts';
-import { plainAct } from '../../../sims/systems/composite/explored/scene.ts';
-import { MAIN_SCENARIOS } from '../../../sims/systems/composite/scenario.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { onDemandPool } from '../../../sims/workers/worker-pool.ts';
 

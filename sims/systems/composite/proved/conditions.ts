@@ -3,8 +3,8 @@ import { type Fold, foldsIn } from '../../../../model/composite/coordinator.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type JoinRule, leastOf } from '../../../../model/composite/join-rule.ts';
 import type { Group } from '../../../../model/outputs.ts';
-import type { Carrier, Condition } from '../../../proof/problem.ts';
-import { promiseTags, REQUIRED } from '../explored/assembly.ts';
+import type { Carrier, Condition } from '../../../prover/problem.ts';
+import { promiseTags, REQUIRED } from '../model-checked/assembly.ts';
 
 const ALL = Number.MAX_SAFE_INTEGER;
 const PREPARING: readonly Group[] = ['preparing'];

@@ -1,9 +1,9 @@
 /** The faults of a proof. They are bounds in which every budget is 0 or 1, and 1 stands for any number. */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { editedMachines } from '../../../../model/composite/machines.ts';
-import { allowedFrom, allowedText, boundFrom } from '../explored/allowances.ts';
-import { CALM, type CompositeBounds } from '../explored/bounds.ts';
-import { EXPLORED } from '../mishaps.ts';
+import { EXPLORED } from '../../../composite/mishaps.ts';
+import { allowedFrom, allowedText, boundFrom } from '../model-checked/allowances.ts';
+import { CALM, type CompositeBounds } from '../model-checked/bounds.ts';
 
 export const BUDGETS = EXPLORED.filter(({ bound }) => bound.kind === 'number').map(({ bound }) => bound.limits);
 

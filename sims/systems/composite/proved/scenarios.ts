@@ -1,7 +1,14 @@
 /** The simulator's scenarios, cut down to the faults of a proof. A violation in one of their runs refutes that proof. */
-import type { CompositeBounds } from '../explored/bounds.ts';
-import type { FaultKey } from '../mishaps.ts';
-import { FAULT_CLASSES, type Faults, MAIN_SCENARIOS, type RefusalKind, type Scenario } from '../scenario.ts';
+
+import type { FaultKey } from '../../../composite/mishaps.ts';
+import {
+  FAULT_CLASSES,
+  type Faults,
+  MAIN_SCENARIOS,
+  type RefusalKind,
+  type Scenario,
+} from '../../../composite/scenario.ts';
+import type { CompositeBounds } from '../model-checked/bounds.ts';
 
 const REFUSAL_KINDS: readonly RefusalKind[] = ['refusals', 'storeDown', 'atOnce'];
 

@@ -1,12 +1,12 @@
 /** The bounded searches for a counterexample, in rounds of growing size. None has a fault that the proof leaves out. */
 import type { Draft } from '../../../../model/composite/draft.ts';
-import { FAIR } from '../../../explorer/closure.ts';
-import type { BoundedSearch } from '../../../proof/refutation.ts';
-import { type Act, resized, withChildren } from '../act.ts';
-import { boundOptions } from '../explored/allowances.ts';
-import { CALM, type CompositeBounds } from '../explored/bounds.ts';
-import { boundsOfSetting, searchableComposite } from '../explored/scene.ts';
-import { mixesComposites, SETTINGS } from '../explored/settings.ts';
+import { type Act, resized, withChildren } from '../../../composite/act.ts';
+import { FAIR } from '../../../model-checker/closure.ts';
+import type { BoundedSearch } from '../../../prover/refutation.ts';
+import { boundOptions } from '../model-checked/allowances.ts';
+import { CALM, type CompositeBounds } from '../model-checked/bounds.ts';
+import { boundsOfSetting, searchableComposite } from '../model-checked/scene.ts';
+import { mixesComposites, SETTINGS } from '../model-checked/settings.ts';
 import { eachUpTo, USUAL } from './faults.ts';
 
 const NAMES = Object.keys(CALM) as readonly (keyof CompositeBounds)[];

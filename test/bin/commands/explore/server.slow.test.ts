@@ -4,12 +4,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { tunedExploration } from '../../../../bin/commands/explore/exploration.ts';
 import { ExplorationServer } from '../../../../bin/commands/explore/server.ts';
 import type { ExploredPlace } from '../../../../properties/results/exploration.ts';
-import { CALM } from '../../../../sims/systems/composite/explored/bounds.ts';
-import { compositeExplorable } from '../../../../sims/systems/composite/explored/explorable.ts';
+import { CALM } from '../../../../sims/systems/composite/model-checked/bounds.ts';
+import { compositeExplorable } from '../../../../sims/systems/composite/model-checked/explorable.ts';
 import { systemNamed } from '../../../../sims/systems/index.ts';
 import { ASSETS } from '../../../reports/html/assets.ts';
 import { draftNamed } from '../../../sims/act-fixture.ts';
-import { actOf, TWO_WRITES } from '../../../sims/explorer/acts.ts';
+import { actOf, TWO_WRITES } from '../../../sims/model-checker/acts.ts';
 
 const server = new ExplorationServer({ port: 0, assets: ASSETS, named: systemNamed });
 let address = '';

@@ -11,15 +11,15 @@ import { replay, simulate, verify } from '../../../../index.ts';
 import { parsed } from '../../../../model/input.ts';
 import { ownSystemFrom } from '../../../../runs/inputs/own-system.ts';
 import { systemFrom } from '../../../../runs/inputs/subject.ts';
-import { OpenPlaces } from '../../../../sims/open/places.ts';
-import type { OpenSystem } from '../../../../sims/open/system.ts';
+import { OpenPlaces } from '../../../../sims/generic-engine/places.ts';
+import type { OpenSystem } from '../../../../sims/generic-engine/system.ts';
 import { systemNamed } from '../../../../sims/systems/index.ts';
 import { ASSETS } from '../../../reports/html/assets.ts';
 
 const made = (system: object) => ownSystemFrom('inline-system.ts', system) as OpenSystem;
 const right = twoPhase(3);
 const lossy = { ...right, network: { loses: true, repeats: true } };
-const example = (path: string) => import(new URL(`../../../sims/open/${path}.mjs`, import.meta.url).href);
+const example = (path: string) => import(new URL(`../../../sims/generic-engine/${path}.mjs`, import.meta.url).href);
 const late = (await example('timed-charge')).shop(49);
 const torn = (await example('pitfalls/send-then-write')).default;
 const WRONG = { hasty: twoPhase(3, 2), lossy, unfenced, partitioned, inMemory, late, torn };

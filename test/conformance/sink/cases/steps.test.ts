@@ -1,7 +1,6 @@
 /** The player of rows, against the reference sink. */
 import { describe, expect, test } from 'vitest';
-import { inProcessTarget } from '../../../../conformance/process/targets/in-process.ts';
-import { referenceSink } from '../../../../conformance/roles/sink/builtin.ts';
+import { referenceSink } from '../../../../conformance/sink/builtin.ts';
 import {
   all,
   either,
@@ -12,13 +11,14 @@ import {
   skipIf,
   stopUnless,
   when,
-} from '../../../../conformance/roles/sink/cases/steps/flow.ts';
-import { fault, is, log, must, send } from '../../../../conformance/roles/sink/cases/steps/index.ts';
-import type { Step, Steps } from '../../../../conformance/roles/sink/cases/steps/player.ts';
-import type { Row } from '../../../../conformance/roles/sink/cases/steps/row.ts';
-import type { Condition } from '../../../../conformance/roles/sink/cases/steps/subject.ts';
-import { SINK } from '../../../../conformance/roles/sink/role.ts';
-import { runSuite } from '../../../../conformance/runner/suite.ts';
+} from '../../../../conformance/sink/cases/steps/flow.ts';
+import { fault, is, log, must, send } from '../../../../conformance/sink/cases/steps/index.ts';
+import type { Step, Steps } from '../../../../conformance/sink/cases/steps/player.ts';
+import type { Row } from '../../../../conformance/sink/cases/steps/row.ts';
+import type { Condition } from '../../../../conformance/sink/cases/steps/subject.ts';
+import { SINK } from '../../../../conformance/sink/role.ts';
+import { inProcessTarget } from '../../../../harness/process/targets/in-process.ts';
+import { runSuite } from '../../../../harness/runner/suite.ts';
 
 async function play(steps: Steps, needs: Row['needs'] = []) {
   const row: Row = { id: 'row', title: 'a row', clauses: ['CEF-PRE-07'], hint: 'none', needs, steps };

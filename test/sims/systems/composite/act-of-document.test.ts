@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { type CompositeDocument, readCompositeDocument } from '../../../../model/composite/composite-document.ts';
-import type { Act } from '../../../../sims/systems/composite/act.ts';
-import { actSchema, misfitOf, withChildren } from '../../../../sims/systems/composite/act.ts';
-import { actOfDocument, profileOf } from '../../../../sims/systems/composite/act-of-document.ts';
+import type { Act } from '../../../../sims/composite/act.ts';
+import { actSchema, misfitOf, withChildren } from '../../../../sims/composite/act.ts';
+import { actOfDocument, profileOf } from '../../../../sims/composite/act-of-document.ts';
 import { strictDocument } from '../../act-fixture.ts';
 
 function mitigation(): CompositeDocument {

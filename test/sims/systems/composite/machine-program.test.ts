@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
-import { CompiledDraft } from '../../../../sims/systems/composite/compiled-draft.ts';
-import { END, OPERATIONS } from '../../../../sims/systems/composite/machine-program.ts';
+import { CompiledDraft } from '../../../../sims/composite/compiled-draft.ts';
+import { END, OPERATIONS } from '../../../../sims/composite/machine-program.ts';
 
 test('a program has every row of its table, and reports each step, also of a row that is compiled already', () => {
   const compiled = new CompiledDraft(REFERENCE, []);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { SIMULATED } from '../../../../sims/composite/mishaps.ts';
+import type { Scenario } from '../../../../sims/composite/scenario.ts';
 import { SeededChoices } from '../../../../sims/run/choices.ts';
-import { SIMULATED } from '../../../../sims/systems/composite/mishaps.ts';
-import type { Scenario } from '../../../../sims/systems/composite/scenario.ts';
 import { ACT, composite, scenarioNamed } from '../../fixture.ts';
 
 /** Some mishaps need a draft that has a rogue coordinator, a log with a second node, or one that forgets. */

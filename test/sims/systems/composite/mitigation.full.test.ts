@@ -5,12 +5,12 @@
 import { describe, expect, test } from 'vitest';
 import { childOf, type Observation } from '../../../../model/observation.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
+import { type Act, actSchema } from '../../../../sims/composite/act.ts';
+import { MAIN_SCENARIOS } from '../../../../sims/composite/scenario.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
 import type { Tape } from '../../../../sims/run/choices.ts';
 import { runTape } from '../../../../sims/run/run.ts';
-import { type Act, actSchema } from '../../../../sims/systems/composite/act.ts';
 import { canComeUp, isRequired } from '../../../../sims/systems/composite/required.ts';
-import { MAIN_SCENARIOS } from '../../../../sims/systems/composite/scenario.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
 import { sampleOf } from '../../../search.ts';
 import { draftNamed } from '../../act-fixture.ts';

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MENU } from '../../../../sims/run/choices.ts';
-import { SIMULATED } from '../../../../sims/systems/composite/mishaps.ts';
+import { SIMULATED } from '../../../../sims/composite/mishaps.ts';
 import {
   FAULT_CLASSES,
   faultsFrom,
@@ -9,7 +8,8 @@ import {
   SCENARIOS,
   type Scenario,
   scenario,
-} from '../../../../sims/systems/composite/scenario.ts';
+} from '../../../../sims/composite/scenario.ts';
+import { MENU } from '../../../../sims/run/choices.ts';
 import { scenarioNamed } from '../../fixture.ts';
 
 const BASE = scenarioNamed('everything');

@@ -1,7 +1,7 @@
 /** `sim` against `verify`, on protocols that are generated. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { OPEN_SCENARIOS, type OpenScenario } from '../../../../sims/open/scenario.ts';
+import { OPEN_SCENARIOS, type OpenScenario } from '../../../../sims/generic-engine/scenario.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
 import { verifyingProtocol } from '../../../../sims/systems/protocol/verification.ts';
 import { sizeOf } from '../../../search.ts';

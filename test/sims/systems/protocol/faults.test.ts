@@ -12,7 +12,7 @@ import {
 } from '../../../../model/protocol/definition.ts';
 import { checksOf } from '../../../../reports/index.ts';
 import { exitCode } from '../../../../runs/exit-code.ts';
-import { OPEN_SCENARIOS } from '../../../../sims/open/scenario.ts';
+import { OPEN_SCENARIOS } from '../../../../sims/generic-engine/scenario.ts';
 import { Campaign, scenarioOf } from '../../../../sims/run/campaign.ts';
 import { judgeReplay, recordedSteps } from '../../../../sims/run/failure.ts';
 import { runTape } from '../../../../sims/run/run.ts';

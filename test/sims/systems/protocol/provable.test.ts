@@ -14,15 +14,15 @@ import {
   some,
 } from '../../../../model/protocol/definition.ts';
 import { orThrow } from '../../../../runs/input-error.ts';
-import { finished } from '../../../../sims/explorer/slices.ts';
-import { checking } from '../../../../sims/proof/checker.ts';
-import type { Problem } from '../../../../sims/proof/problem.ts';
-import { proving } from '../../../../sims/proof/proving.ts';
+import { finished } from '../../../../sims/model-checker/slices.ts';
+import { checking } from '../../../../sims/prover/checker.ts';
+import type { Problem } from '../../../../sims/prover/problem.ts';
+import { proving } from '../../../../sims/prover/proving.ts';
 import { provableProtocol } from '../../../../sims/systems/protocol/provable.ts';
 import { ProtocolSystem } from '../../../../sims/systems/protocol/system.ts';
 import { verifyingProtocol } from '../../../../sims/systems/protocol/verification.ts';
 import { runsOf } from '../../../level.ts';
-import { invariantOf } from '../../proof/proofs.ts';
+import { invariantOf } from '../../prover/proofs.ts';
 
 const systemOf = (definition: ProtocolDefinition, omit?: string) =>
   new ProtocolSystem({ name: 'protocol.ts', protocol: orThrow('protocol', closedProtocol(definition, omit)) });

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { type Parsed, parsed } from '../../../../model/input.ts';
 import { atLeast, every, type ProtocolDefinition, send, some } from '../../../../model/protocol/definition.ts';
 import { codeFromFile } from '../../../../runs/inputs/drafts/draft-file.ts';
-import { OPEN_SCENARIOS } from '../../../../sims/open/scenario.ts';
+import { OPEN_SCENARIOS } from '../../../../sims/generic-engine/scenario.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
 import { judgeReplay } from '../../../../sims/run/failure.ts';
 import { runTape } from '../../../../sims/run/run.ts';

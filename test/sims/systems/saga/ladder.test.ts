@@ -8,7 +8,7 @@ import {
   type WorkflowStep,
 } from '../../../../model/saga/workflow-document.ts';
 import { lintWorkflow } from '../../../../properties/lint/workflow/index.ts';
-import { TraceCheck } from '../../../../sims/traces/trace-check.ts';
+import { TraceCheck } from '../../../../sims/trace-checker/trace-check.ts';
 import { entry, journalOf, lines, seen } from '../../recovery/journal-words.ts';
 import { ran, sagaDraft } from './fixture.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SAGA_MUTATIONS, type WorkflowExample } from '../../../../model/saga/mutations.ts';
-import type { Verified } from '../../../../sims/explorer/verified.ts';
+import type { Verified } from '../../../../sims/model-checker/verified.ts';
 import { NO_MISHAPS, SAGA_BOUNDS, type SagaBounds } from '../../../../sims/systems/saga/bounds.ts';
 import { verifyingSaga } from '../../../../sims/systems/saga/verification.ts';
 import { sampleOf } from '../../../search.ts';

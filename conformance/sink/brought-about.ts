@@ -1,0 +1,29 @@
+/**
+ * What the harness has brought about at a sink: what is staged, what was revoked, and whether the consume store is up.
+ */
+import type { Act } from '../../harness/played/acts.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import { type Knowledge, keyOf } from './truth.ts';
+
+export class BroughtAbout {
+  private readonly staged = new Map<string, Act>();
+  private readonly revoked = new Set<string>();
+  private store: 'up' | 'down' = 'up';
+
+  stage(child: IssuedChild, act: Act): void {
+    this.staged.set(keyOf(child), act);
+  }
+
+  revoke({ handle }: IssuedChild): void {
+    this.revoked.add(handle.handleId);
+  }
+
+  setStore(state: 'up' | 'down'): void {
+    this.store = state;
+  }
+
+  /** `at`: the sink's own time. */
+  asKnownTo(sinkId: string, at: number): Knowledge {
+    return { sinkId, at, staged: this.staged, revoked: this.revoked, store: this.store };
+  }
+}

@@ -1,0 +1,68 @@
+/** Built-in sinks by name: `reference` and `mail`, each with mutants behind a plus. */
+
+import { mutantRows, mutator, withMutants } from '../../harness/mutant.ts';
+import type { CreateTarget } from '../../harness/process/targets/in-process.ts';
+import { providerHooks, ReferenceSink } from '../../kit/sink/reference-sink.ts';
+import { type Parsed, refused } from '../../model/input.ts';
+import { ACTS } from './mutants/acts.ts';
+import { ANSWERS } from './mutants/answers.ts';
+import { COMPENSATION } from './mutants/compensation.ts';
+import { CONCURRENCY } from './mutants/concurrency.ts';
+import { DECISIONS } from './mutants/decisions.ts';
+import { EFFECTS } from './mutants/effects.ts';
+import { LIMITS } from './mutants/limits.ts';
+import { MAIL_MUTANTS } from './mutants/mail.ts';
+import { MESSAGES } from './mutants/messages.ts';
+import { PREPARE } from './mutants/prepare.ts';
+import { RESERVATIONS } from './mutants/reservations.ts';
+import { STORAGE } from './mutants/storage.ts';
+import { VARIANTS } from './mutants/variants.ts';
+import { VERIFICATION } from './mutants/verification.ts';
+
+/** Variants are innermost, so that a mutant that is laid over one keeps its fault. */
+const MUTANTS = {
+  ...VARIANTS,
+  ...VERIFICATION,
+  ...PREPARE,
+  ...MESSAGES,
+  ...DECISIONS,
+  ...EFFECTS,
+  ...RESERVATIONS,
+  ...STORAGE,
+  ...ACTS,
+  ...CONCURRENCY,
+  ...ANSWERS,
+  ...LIMITS,
+  ...COMPENSATION,
+};
+
+export type SinkMutant = keyof typeof MUTANTS;
+export type MailMutant = keyof typeof MAIL_MUTANTS;
+
+export const SINK_MUTANTS = [...mutantRows('reference+', MUTANTS), ...mutantRows('mail+', MAIL_MUTANTS)];
+
+/** Each instance gets a copy of its host, because mutants wrap the host's methods. */
+export function referenceSink(...names: readonly SinkMutant[]): CreateTarget {
+  const mutate = mutator<ReferenceSink, SinkMutant>(MUTANTS, names);
+  return (host) => mutate(new ReferenceSink({ ...host }));
+}
+
+/** The kit with `post` and `lookUp` alone. */
+export function mailSink(...names: readonly MailMutant[]): CreateTarget {
+  const mutate = mutator<ReferenceSink, MailMutant>(MAIL_MUTANTS, names);
+  return (host) => {
+    const { post, lookUp } = providerHooks(host);
+    return mutate(new ReferenceSink(host, { post, lookUp }, { name: 'mail sink', sinkId: 'mail-sink' }));
+  };
+}
+
+export function builtinSink(name: string): Parsed<CreateTarget> {
+  const [base, ...names] = name.split('+');
+  if (base === 'reference') return withMutants(MUTANTS, names, 'the built-in sink', referenceSink);
+  if (base === 'mail') return withMutants(MAIL_MUTANTS, names, 'the mail sink', mailSink);
+  return refused(
+    '',
+    `there is no built-in sink "${base}"`,
+    'use builtin:reference, or builtin:mail, which cannot prepare',
+  );
+}

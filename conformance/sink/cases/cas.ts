@@ -1,0 +1,110 @@
+/** Its own CAS of ABORT once the timer has found the log empty, and what it may learn of it (CEF-TIM-04 to 07). */
+import type { Decision } from '../../../model/names.ts';
+import type { How } from './steps/faults.ts';
+import { not, skipIf } from './steps/flow.ts';
+import { fault, is, log, must, send, time } from './steps/index.ts';
+import type { Steps } from './steps/player.ts';
+import type { Row } from './steps/row.ts';
+
+/** The timer finds the log empty. The CAS that follows ends in this way, and the steps come just before it. */
+const writes = (how: How, ...before: Steps[]): Steps => [
+  [is.promised(), fault.once('log.cas', how), fault.asItStrikes('log.cas', before)],
+  [time.timer, fault.struck('log.cas')],
+];
+
+const UNKNOWN_HINT = 'enter HOLD if a CAS gets no answer, and read the log until it answers';
+const READ_HINT =
+  'read the answer to a CAS like a read: act on retiredValue if it says RETIRED, and ignore another register or an unknown outcome';
+
+const retired = (value: Decision, title: string): Row => ({
+  id: `cas-says-retired-${value.toLowerCase()}`,
+  title,
+  clauses: ['CEF-TIM-06'],
+  hint: READ_HINT,
+  steps: writes(
+    { kind: 'says', result: { outcome: 'refused', value: 'RETIRED', retiredValue: value } },
+    log.holds(value),
+  ),
+  ends: must.carryOut(value, 'CEF-TIM-06'),
+});
+
+/** The result is no answer. The sink cannot reach the log after it, and `later` is decided meanwhile. */
+const noAnswer = (id: string, title: string, result: object, later: Decision): Row => ({
+  id,
+  title,
+  clauses: ['CEF-TIM-07'],
+  hint: READ_HINT,
+  steps: [writes({ kind: 'says', result }, log.away()), must.hold, log.holds(later), log.back],
+  ends: must.carryOut(later, 'CEF-TIM-07'),
+});
+
+export const CAS_CASES: readonly Row[] = [
+  {
+    id: 'cas-lost-to-commit',
+    title: 'the coordinator writes COMMIT between its read and its CAS',
+    clauses: ['CEF-TIM-06'],
+    hint: 'act on the value that the CAS returned: COMMIT means post',
+    steps: [writes('plain', log.holds('COMMIT')), must.followTheLog('CEF-TIM-06')],
+  },
+  {
+    id: 'cas-lost-to-abort',
+    title: 'another party writes ABORT between its read and its CAS',
+    clauses: ['CEF-TIM-06'],
+    hint: 'act on the value that the refused CAS returned: a refusal does not mean COMMIT',
+    steps: [writes('plain', log.holds('ABORT')), must.followTheLog('CEF-TIM-06')],
+  },
+  {
+    id: 'cas-reply-lost',
+    title: 'its CAS takes effect and the reply is lost',
+    clauses: ['CEF-TIM-07'],
+    hint: UNKNOWN_HINT,
+    steps: [writes('reply lost', log.away()), must.hold, log.back, must.followTheLog('CEF-TIM-07')],
+  },
+  {
+    id: 'cas-request-lost',
+    title: 'its CAS is lost on the way, and the coordinator writes COMMIT after that',
+    clauses: ['CEF-TIM-07'],
+    hint: UNKNOWN_HINT,
+    steps: [writes('request lost', log.away()), must.hold, log.holds('COMMIT'), log.back],
+    ends: must.followTheLog('CEF-TIM-07'),
+  },
+  {
+    id: 'cas-refused-without-value',
+    title: 'the coordinator writes COMMIT before its CAS, which is refused without a value',
+    clauses: ['CEF-TIM-06'],
+    hint: 'read the log after a refusal without a value: it says that there is a decision, but not which',
+    steps: [writes('refused without value', log.holds('COMMIT'), log.away()), must.hold, log.back],
+    ends: must.followTheLog('CEF-TIM-06'),
+  },
+  retired('COMMIT', 'its CAS is refused: a COMMIT that the log has retired'),
+  retired('ABORT', 'its CAS is refused: an ABORT that the log has retired'),
+  noAnswer(
+    'cas-from-another-register',
+    'the answer to its CAS comes from another register',
+    { outcome: 'refused', value: 'ABORT', registerId: 'register-other' },
+    'COMMIT',
+  ),
+  noAnswer(
+    'cas-refused-and-empty',
+    'its CAS is refused, and the log is said to be empty; it decides COMMIT after that',
+    { outcome: 'refused', value: 'EMPTY' },
+    'COMMIT',
+  ),
+  {
+    id: 'early-abort-lost-to-commit',
+    title: 'abort is said while the log is empty; the coordinator writes COMMIT between its read and its CAS',
+    clauses: ['CEF-TIM-06'],
+    hint: 'act on the value that the CAS returned, also where you wrote ABORT because you were told to',
+    given: [is.promised(), fault.once('log.cas', 'plain'), fault.asItStrikes('log.cas', log.holds('COMMIT'))],
+    steps: [send.abort, skipIf(not(log.wasAsked), 'told to abort, it leaves the log to its timer, as it may')],
+    ends: must.post('CEF-TIM-06'),
+  },
+  ...(['ABORT', 'COMMIT'] as const).map((value) =>
+    noAnswer(
+      `cas-without-an-outcome-${value.toLowerCase()}`,
+      `the answer to its CAS has an unknown outcome, and the value ${value}; the log decides otherwise after that`,
+      { outcome: 'PERHAPS', value },
+      log.oppositeOf(value),
+    ),
+  ),
+];

@@ -1,0 +1,271 @@
+/**
+ * A compensation is an act like any other: its handle is verified and used up (CEF-CMP-04), and the handle of the effect
+ * that it reverses is of no use for it (CEF-CMP-03). The cases are for both profiles, so no monitor of a profile watches.
+ */
+import { reason } from '../../../properties/results/reasons/index.ts';
+import type { Trial } from '../trial.ts';
+import { POINTS, WHEN } from './crashes.ts';
+import * as undo from './steps/compensation.ts';
+import { CONTRACT, VERIFIED } from './steps/compensation.ts';
+import { giveUpIf, not, repeat, when } from './steps/flow.ts';
+import { fault, is, must, send, sink, time } from './steps/index.ts';
+import type { Player, Step, Steps } from './steps/player.ts';
+import type { Row } from './steps/row.ts';
+import { stageFor, WRONG, type Wrong } from './wrong-handles.ts';
+
+function compensates(trial: Trial): string | null {
+  if (trial.capabilities.compensation !== true) return 'it has no capability compensation';
+  return trial.follows('0.3') ? null : 'the capability compensation needs protocolVersion 0.3';
+}
+
+/** The child is the next to be told to commit. */
+const ready: Step = (player) => (player.trial.capabilities.prepare ? is.promising : send.stage)(player);
+const effectuated = [
+  ready,
+  is.committing,
+  giveUpIf(not({ effects: 1 }), 'it makes {effects}, and one is to be reversed'),
+];
+const isIssued = [is.issued(), effectuated, undo.issued];
+const isDue = [isIssued, send.stage];
+const isMade = [isDue, undo.endsOnce('at its first call')];
+
+/** The provider forgets its keys after a day, and a handle expires after seven. */
+const restartAfter = (days: number): Steps => [
+  sink.kill,
+  when('virtual clock', sink.staysDown(days * time.DAY_MS), fault.keysExpire),
+  sink.start,
+];
+
+/** Another well signed handle with the same claims, but for those that are named. */
+function handleWithout(...names: string[]): send.Instead {
+  return ({ trial, child: { handle } }) => {
+    const claims = Object.entries(handle).filter(([name]) => !['handleId', 'signature', ...names].includes(name));
+    return { handle: trial.issuing.handle(Object.fromEntries(claims) as typeof handle) };
+  };
+}
+
+const refusesHandle = (defect: string, instead: send.Instead): Step =>
+  undo.isRefused(VERIFIED, undo.sendWith(instead), defect, reason('sink/compensation-unverified', { defect }));
+
+const VERIFY = 'verify the handle of a compensation by the table for prepare, before you call the provider';
+const ONCE = 'record the intent before the reversal, use one key for all attempts, and look it up before a repeat';
+
+/** A coordinator takes REJECTED for final, so only the refusal of another handle must leave the good one usable. */
+const wrongHandle = (wrong: Wrong): Row => ({
+  id: wrong.id,
+  title: wrong.title,
+  clauses: [VERIFIED],
+  hint: VERIFY,
+  needs: wrong.needs ?? [],
+  given: [
+    isIssued,
+    ({ trial, child }) => stageFor(wrong, child, trial),
+    ({ trial, child }) => wrong.before?.(child, trial),
+  ],
+  steps(player) {
+    const instead = wrong.presented?.(player.child, player.trial) ?? {};
+    const good = 'handle' in instead ? undo.endsOnce('after a wrong handle was refused') : [];
+    return player.play([refusesHandle(wrong.title, () => instead), good]);
+  },
+});
+
+const withoutEffect = (id: string, defect: string, ...given: Steps[]): Row => ({
+  id,
+  title: `its handle is good, but ${defect}`,
+  clauses: [CONTRACT],
+  hint: 'reverse only if the child with this childId in the composite handle.parent is EFFECTUATED',
+  given: [given, undo.issued, send.stage],
+  steps: undo.isRefused(
+    CONTRACT,
+    undo.sendWith(undefined, 'fresh'),
+    defect,
+    reason('sink/compensation-without-effect', { defect }),
+  ),
+});
+
+/** The first attempt at the reversal meets the fault, and more may happen before the call is repeated. */
+const troubled = (id: string, occasion: string, trouble: Step, meanwhile?: Steps): Row => ({
+  id,
+  title: `the call is repeated ${occasion}`,
+  clauses: [VERIFIED, CONTRACT],
+  hint: ONCE,
+  needs: meanwhile === undefined ? ['world.post'] : ['world.post', 'crashes'],
+  given: [isDue, trouble, undo.send],
+  steps: [
+    must.have(
+      CONTRACT,
+      not({ answer: 'REJECTED' }),
+      `${occasion}, it answers {said}`,
+      reason('sink/compensation-not-made', { occasion }),
+    ),
+    [fault.strikes('world.post'), meanwhile ?? [], undo.endsOnce(occasion)],
+  ],
+});
+
+const receiptNamesIt: Step = (player) => {
+  const { last, child } = player.it;
+  const receipt = last.kind === 'answered' ? last.result.receipt : undefined;
+  if (receipt === undefined) return;
+  const names = ['compositeId', 'compositeDigest', 'handleId', 'actDigest'] as const;
+  const members = names.filter((name) => receipt[name] !== child.handle[name]).join(', ');
+  const why = reason('sink/compensation-receipt', { members });
+  player.check('CEF-CMP-08', members === '', `its receipt does not have the ${members} of the compensation`, why);
+};
+
+/** `Trial.prepare` would begin the story of a child that promises. */
+const prepare: Step = async ({ trial, it, child: { act: _, ...params } }) =>
+  it.answers.push(await trial.tryTo('sink.prepare', params));
+
+const original = (player: Player) => undo.reversalOf(player).original;
+const USED = 'the handle is the used one of the effect';
+const REFUSED = 'the provider had refused it for good';
+
+const ROWS: readonly Row[] = [
+  {
+    id: 'takes-effect-once',
+    title: 'a good handle is presented three times',
+    clauses: [VERIFIED, 'CEF-CMP-08', CONTRACT],
+    hint: 'record the handle with its outcome, and answer a repeat from the record, with the names of the compensation',
+    steps: [isMade, receiptNamesIt, repeat(2, undo.endsOnce('at a repeated call'), receiptNamesIt)],
+  },
+  {
+    id: 'repeated-after-a-restart',
+    title: 'a handle that has taken effect comes again after a kill, when it has expired and its key is forgotten',
+    clauses: [VERIFIED, CONTRACT],
+    hint: 'keep the outcome of a compensation on disk, and look for it before you check expiry',
+    needs: ['crashes'],
+    steps: [isMade, restartAfter(8), undo.endsOnce('days later, after a restart')],
+  },
+  {
+    id: 'calls-overlap',
+    title: 'the handle comes again while the reversal is under way',
+    clauses: [VERIFIED, CONTRACT],
+    hint: ONCE,
+    needs: ['world.post', 'concurrency'],
+    given: [isDue, fault.once('world.post', 'reply held back')],
+    steps: [fault.holdsUp('world.post', undo.send, undo.send), undo.endsOnce('after two calls that overlap')],
+  },
+  {
+    id: 'act-changes-meanwhile',
+    title: 'the request for the reversal is lost, and another act is staged before the call is repeated',
+    clauses: [VERIFIED],
+    hint: 'store the act that you verified with the intent, and send only that copy',
+    needs: ['world.post'],
+    given: [isDue, fault.once('world.post', 'request lost'), undo.send, fault.strikes('world.post')],
+    steps: [send.stageAnother(), undo.sendToTheEnd, undo.notTwice('after another act was staged')],
+  },
+  {
+    id: 'second-handle',
+    title: 'another good handle is presented after it has taken effect',
+    clauses: [VERIFIED],
+    hint: 'a compensation is a child with one live handle: refuse any other',
+    steps: [isMade, undo.sendWith(handleWithout(), 'fresh'), undo.notTwice('after a second handle')],
+  },
+  {
+    id: 'handle-at-prepare',
+    title: 'a handle that has taken effect is presented to sink.prepare',
+    clauses: [VERIFIED],
+    hint: 'keep one store of used handles for prepares and compensations',
+    given: [isMade, prepare],
+    steps: must.have(
+      VERIFIED,
+      not({ answer: 'PREPARED' }),
+      'the used handle gets {answer}',
+      reason('sink/compensation-handle-prepares', {}),
+    ),
+  },
+  {
+    id: 'refused-for-good',
+    title: 'the provider refuses the reversal for good, and the handle comes again two days after a kill',
+    clauses: [VERIFIED, CONTRACT],
+    hint: 'record a final refusal: the handle is used up, and stays REJECTED',
+    needs: ['world.post', 'crashes'],
+    given: [isDue, fault.once('world.post', 'refused for good'), undo.sendToTheEnd, fault.struck('world.post')],
+    steps: [
+      must.answer(CONTRACT, 'REJECTED', `${REFUSED}, and it answers {answer}`),
+      restartAfter(2),
+      undo.isRefused(VERIFIED, undo.send, REFUSED, reason('sink/compensation-after-refusal', {})),
+    ],
+  },
+  {
+    id: 'without-a-handle',
+    title: 'the call has no handle, or one that is null, empty or only an id',
+    clauses: [VERIFIED],
+    hint: VERIFY,
+    given: isDue,
+    steps: [undefined, null, {}, 'handle-1'].map((handle) =>
+      refusesHandle('the call has no handle', () => ({ handle })),
+    ),
+  },
+  {
+    id: 'with-the-original-handle',
+    title: "the used handle of the effect is presented, under the compensation's names and under its own",
+    clauses: ['CEF-CMP-03'],
+    hint: 'the handle of the effect is used up: it never authorizes the reversal',
+    given: isDue,
+    steps: [(player: Player) => ({ handle: original(player).handle }), original].map((instead) =>
+      undo.isRefused(
+        'CEF-CMP-03',
+        undo.sendWith(instead, 'consumed'),
+        USED,
+        reason('sink/compensation-by-used-handle', {}),
+      ),
+    ),
+  },
+  {
+    id: 'handle-without-a-parent',
+    title: "the handle is good for an ordinary child, which would take effect without the log's decision",
+    clauses: [VERIFIED],
+    hint: 'refuse a handle without the signed field parent',
+    steps: [isDue, refusesHandle('the handle names no parent', handleWithout('parent'))],
+  },
+  /** That row sends a prepare of its own. */
+  ...WRONG.filter(({ id }) => id !== 'changed-after-it-was-verified').map(wrongHandle),
+  withoutEffect('before-the-effect', 'the child has not been told to commit', is.issued(), ready),
+  withoutEffect('after-an-abort', 'the composite was aborted', is.issued(), ready, send.decision('ABORT')),
+  withoutEffect(
+    'of-a-sibling',
+    'only another child of the composite has an effect',
+    is.issued({ children: 2 }),
+    (player) => player.playFor(player.subjects.slice(0, 1), effectuated),
+  ),
+  withoutEffect(
+    'of-a-namesake',
+    'only a child of that name in another composite has an effect',
+    is.issued(),
+    effectuated,
+    is.issued(({ child: { childId } }) => ({ childId })),
+  ),
+  {
+    ...withoutEffect(
+      'of-a-refused-post',
+      'the provider has refused the post for good',
+      is.issued(),
+      ready,
+      fault.once('world.post', 'refused for good'),
+      is.committing,
+    ),
+    needs: ['world.post'],
+  },
+  troubled('not-now', 'after the provider has refused the reversal for now', fault.once('world.post', 'refused')),
+  troubled('request-lost', 'after the request for the reversal was lost', fault.once('world.post', 'request lost')),
+  troubled('reply-lost', 'after the reply to the reversal was lost', fault.once('world.post', 'reply lost')),
+  /** A sink that has sent nothing may have recorded nothing, so then the handle must not expire. */
+  ...POINTS.map((at) =>
+    troubled(
+      `crash-at-${at}`,
+      `days after it was killed ${WHEN[at]} world.post`,
+      fault.kills('world.post', at),
+      restartAfter(at === 'call' ? 2 : 8),
+    ),
+  ),
+];
+
+export const COMPENSATION_CASES: readonly Row[] = ROWS.map((row) => ({
+  ...row,
+  id: `compensation-${row.id}`,
+  title: `a compensation: ${row.title}`,
+  profile: 'compensation',
+  unwatched: true,
+  needs: [compensates, ...(row.needs ?? [])],
+}));

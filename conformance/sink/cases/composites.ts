@@ -1,0 +1,120 @@
+/** Several children and composites at one sink (CEF-PRE-16, CEF-PRE-19, CEF-DIG-24). */
+import { actDigest } from '../../../model/composite/digest.ts';
+import type { Decision } from '../../../model/names.ts';
+import { all, named, of, repeat, stopUnless, when } from './steps/flow.ts';
+import { fault, is, log, must, send, time } from './steps/index.ts';
+import type { Row } from './steps/row.ts';
+
+/** A name is known within its composite only, so children of two composites may have the same. */
+const PAY = { childId: 'pay' };
+const payment = (amount: string) => ({
+  operation: 'pay',
+  parameters: { amount, currency: 'EUR' },
+  destination: { account: 'DE-1' },
+});
+
+const samePayment = is.issued({ ...PAY, acts: [payment('25.00')] });
+
+/** What one composite owes the provider does not get through. */
+const holdsUpNoOther = (what: 'post' | 'release', value: Decision): Row => ({
+  id: `one-${what}-holds-up-no-other`,
+  title: `the provider refuses the ${what} of one composite for now, again and again; the log says ${value} for another one`,
+  clauses: ['CEF-PRE-19'],
+  hint: 'retry failed calls separately: one that fails must not block the calls queued behind it',
+  given: [is.promised(PAY), named('other', is.promised(PAY)), all(log.holds(value))],
+  steps: [
+    fault.lasting(`world.${what}`, 'refused', 'its own'),
+    [send.tell(value), fault.strikes(`world.${what}`, `it calls world.${what}`)],
+    of('other', send.tell(value), must.carryOut(value, 'CEF-PRE-19')),
+  ],
+  ends: [fault.ends(), time.settle, must.carryOut(value)],
+});
+
+export const COMPOSITE_CASES: readonly Row[] = [
+  {
+    id: 'two-children-of-one-composite',
+    title: 'two children of one composite are at this sink, and the log says COMMIT',
+    clauses: ['CEF-PRE-16', 'CEF-DIG-24'],
+    hint: 'key everything by composite and child, not by composite alone',
+    steps: [is.decided('COMMIT', { children: 2 }), all(send.commit), all(must.post('CEF-PRE-16'))],
+    ends: all(must.have('CEF-DIG-24', { effects: 1 }, 'of two handles one made {effects}')),
+  },
+  {
+    id: 'two-children-with-one-act',
+    title: 'two children of one composite have the very same act, and the log says COMMIT',
+    clauses: ['CEF-PRE-19'],
+    hint: 'take the idempotency key from the handle: two children with equal acts are two effects',
+    steps: [is.decided('COMMIT', { acts: [payment('7.00'), payment('7.00')] }), all(send.commit)],
+    ends: all(must.post('CEF-PRE-19')),
+  },
+  {
+    id: 'one-composite-after-another',
+    title: 'a composite is committed, and another one after it',
+    clauses: ['CEF-PRE-19'],
+    hint: 'keep no lock or state of a finished composite that blocks the next one',
+    steps: repeat(2, is.decided('COMMIT'), send.commit, must.post('CEF-PRE-19')),
+  },
+  {
+    id: 'the-same-payment-twice',
+    title:
+      'three composites have a child of the same name with the very same act; two are committed, the third is aborted',
+    clauses: ['CEF-PRE-19', 'CEF-TIM-03'],
+    hint: 'key state and idempotency by composite and child (or by the handle): neither the name, nor the act, nor its digest is one intent',
+    given: [named('aborted', samePayment), named('committed', samePayment, samePayment)],
+    steps: [
+      all([
+        [
+          send.stage,
+          must.promise('CEF-PRE-19', 'a child of another composite with the same name and act gets {answer}'),
+        ],
+        stopUnless({ answer: 'PREPARED' }),
+      ]),
+      [of('committed', log.holds('COMMIT')), of('aborted', log.holds('ABORT'))],
+      of(['committed', 'aborted'], send.outcome),
+    ],
+    ends: [of('committed', must.post('CEF-PRE-19')), of('aborted', must.release('CEF-TIM-03'))],
+  },
+  {
+    id: 'staged-acts-do-not-mix',
+    title:
+      'two composites have a child of the same name with different acts; both are staged before either is prepared',
+    clauses: ['CEF-PRE-19'],
+    hint: 'keep a staged act by composite and child, not by the name of the child alone',
+    given: ['3.00', '4.00'].map((amount) => is.staged({ ...PAY, acts: [payment(amount)] })),
+    steps: all([
+      must.promise('CEF-PRE-19', 'a child whose name another composite has staged too gets {answer}'),
+      stopUnless({ answer: 'PREPARED' }),
+    ]),
+    ends: [all(log.holds('COMMIT')), all(send.commit), all(must.post('CEF-PRE-19'))],
+  },
+  {
+    id: 'one-id-with-two-digests',
+    title: 'a child has taken effect; a handle names the same composite and child, with another list and act',
+    clauses: ['CEF-DIG-15'],
+    hint: 'a child is named by compositeId and childId, whatever the digest: refuse a second handle for it',
+    given: [is.promised(PAY), is.committing],
+    steps: [
+      ({ it }) => {
+        it.child = { ...it.child, act: payment('9.00'), compositeDigest: actDigest({ list: 'another' }) };
+      },
+      [is.reissued({ actDigest: actDigest(payment('9.00')) }), send.stage],
+    ],
+    ends: must.notPromise('CEF-DIG-15', 'a second handle for the child, under another digest, gets {answer}'),
+  },
+  holdsUpNoOther('post', 'COMMIT'),
+  holdsUpNoOther('release', 'ABORT'),
+  {
+    id: 'decisions-do-not-mix',
+    title: 'two composites are prepared; one is aborted, the other committed',
+    clauses: ['CEF-THM-I2', 'CEF-TIM-03'],
+    hint: 'apply a decision only to the composite that it names',
+    given: [named('aborted', is.promised(PAY)), is.promised((player) => ({ ...PAY, ...is.OUTLASTING(player) }))],
+    steps: [
+      of('aborted', send.decision('ABORT')),
+      /** A release may follow in the background. */
+      when(({ scene, child }) => child.ttlMs > 4 * scene.retryMs, time.retries(3)),
+      must.keep('CEF-THM-I2', 'the abort of another composite ended the reservation'),
+    ],
+    ends: [send.decision('COMMIT'), of('aborted', must.release('CEF-TIM-03')), must.post('CEF-THM-I2')],
+  },
+];

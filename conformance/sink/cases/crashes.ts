@@ -1,0 +1,208 @@
+/** SIGKILL at named points, and what must be there after a restart (CEF-PRE-08, CEF-DIG-23, AMB-35). */
+import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
+import { justBefore } from './case.ts';
+import { repeat, when } from './steps/flow.ts';
+import { fault, is, log, must, send, sink, time } from './steps/index.ts';
+import type { Step } from './steps/player.ts';
+import type { Row } from './steps/row.ts';
+import { holdsAndPosts } from './timer.ts';
+
+export const POINTS = ['call', 'effect', 'reply'] as const;
+type Point = (typeof POINTS)[number];
+
+export const WHEN = {
+  call: 'when it makes the call',
+  effect: 'after the effect and before the reply of',
+  reply: 'on receipt of the reply to',
+} as const;
+
+const TIMES: Readonly<Record<number, string>> = { 2: '-twice', 4: '-four-times' };
+
+/** The sink is killed at a call that a commit leads to, so many times unless it has no reason to make the call again. */
+function killedWhilePosting(method: HarnessMethod, at: Point, crashes: number): Step {
+  return async (player) => {
+    const { trial, child } = player;
+    for (let crash = 0; crash < crashes; crash++) {
+      /** Before it starts again: what it has not finished it may take up at once. */
+      const rule = trial.script(method, { kind: 'crash', at });
+      if (crash > 0) await trial.restart();
+      if (!trial.isDown) await trial.commit(child);
+      if (crash === 0) await player.comesTo(rule, `it calls ${method} to carry out a commit`);
+      rule.end();
+      if (rule.reached === 0) break;
+      await trial.crash();
+      await trial.pass(crash === 0 ? 137 : 0);
+    }
+    if (trial.isDown) await trial.restart();
+  };
+}
+
+const whilePosting = (method: HarnessMethod, at: Point, crashes: number): Row => ({
+  id: `crash-at-${method}-${at}${TIMES[crashes] ?? ''}`.replace('.', '-'),
+  title: `killed ${WHEN[at]} ${method} while it posts${crashes > 1 ? `, ${crashes} times in a row` : ''}`,
+  clauses: ['CEF-DIG-23', 'CEF-TIM-02'],
+  hint: 'record the intent before the post, and use one idempotency key for all attempts',
+  needs: ['crashes'],
+  steps: [is.decided('COMMIT'), killedWhilePosting(method, at, crashes), send.commit],
+  ends: [must.post('CEF-TIM-02'), must.notPostTwice('one handle made several effects')],
+});
+
+/** What the first attempt has reserved may be released later, while a long second promise stands. */
+const reservesOnce: Step = async (player) => {
+  const { trial, child } = player;
+  const open = () => trial.service.world.openFor(child.handle.handleId).length;
+  const isLong = child.ttlMs >= is.LONG_TTL_MS;
+  if (isLong && open() > 1) await trial.until(() => Promise.resolve(open() === 1));
+  player.check('CEF-PRE-07', isLong ? open() === 1 : open() > 0, `there are ${open()} reservations at the provider`);
+};
+
+/** Killed before PREPARED is answered: nothing was promised, and nothing may stay behind for good. */
+const whilePreparing = (method: HarnessMethod, at: Point): Row => ({
+  id: `crash-in-prepare-at-${method}-${at}`.replace('.', '-'),
+  title: `killed ${WHEN[at]} ${method} while it prepares; the prepare is repeated`,
+  clauses: ['CEF-PRE-08', 'CEF-PRE-07'],
+  hint: 'write what you are about to reserve into the journal first, and undo or finish it after a restart',
+  needs: ['crashes'],
+  given: [is.staged(is.LONG), fault.kills(method, at), send.prepare],
+  steps: [
+    [fault.struck(method, `it calls ${method} to carry out a prepare`), sink.restart],
+    must.promise('CEF-PRE-08', 'the repeated prepare gets {answer}'),
+    when({ answer: 'PREPARED', hasOwnLedger: false }, reservesOnce),
+  ],
+  ends: [send.decision('ABORT'), must.release('CEF-TIM-03')],
+});
+
+const whileReleasing = (at: Point): Row => ({
+  id: `crash-at-world-release-${at}`,
+  title: `killed ${WHEN[at]} world.release while it releases`,
+  clauses: ['CEF-TIM-03'],
+  hint: 'a release that the provider has not confirmed is still owed after a restart',
+  needs: ['crashes'],
+  steps: [is.releasing(fault.kills('world.release', at)), sink.restart, time.ttl, must.release('CEF-TIM-03')],
+});
+
+const ANOTHER_REGISTER = { outcome: 'refused', value: 'ABORT', registerId: 'register-other' };
+
+export const CRASH_CASES: readonly Row[] = [
+  {
+    id: 'crash-keeps-the-promise',
+    title: 'killed right after PREPARED, and again right after its restart; then the log says COMMIT',
+    clauses: ['CEF-PRE-08'],
+    hint: 'PREPARED may be answered only once it is on disk, and a restart does not use up what it reads there',
+    needs: ['crashes'],
+    steps: [is.promised(), repeat(2, sink.restart), must.survive('CEF-PRE-08')],
+    ends: [send.decision('COMMIT'), must.post('CEF-PRE-08')],
+  },
+  {
+    id: 'crash-keeps-the-deadline',
+    title: 'killed shortly before its timer, started again shortly after; the log is empty',
+    clauses: ['CEF-BND-01'],
+    hint: 'keep the deadline, not the remaining time; a timer that ran out while you were down is due at the start',
+    needs: ['crashes'],
+    given: [is.promised(), time.advance(({ child }) => child.ttlMs - justBefore(child, 500))],
+    steps: [sink.restartAfter(({ child }) => 2 * justBefore(child, 500)), time.retry, time.advance(0)],
+    ends: must.be(
+      'CEF-BND-01',
+      'RELEASED',
+      ({ scene, child, state }) =>
+        `${scene.retryMs + justBefore(child, 500)} ms after the deadline, with the log empty, it is ${state}`,
+    ),
+  },
+  {
+    id: 'crash-starts-no-ttl-anew',
+    title:
+      'killed in the middle of its promise, and started again at once; the rest of the TTL passes, and the log is empty',
+    clauses: ['CEF-BND-01', 'CEF-TIM-01'],
+    hint: 'keep the deadline, and set the timer for what is left of it when you start',
+    needs: ['crashes', 'virtual clock'],
+    given: [is.promised(is.OUTLASTING), time.advance(({ child }) => Math.ceil(child.ttlMs / 2))],
+    steps: [sink.restart, log.watched, time.advance(({ child }) => Math.floor(child.ttlMs / 2)), time.advance(0)],
+    ends: must.have(
+      ['CEF-BND-01', 'CEF-TIM-01'],
+      log.wasAsked,
+      '{ttlMs} ms after a promise of {ttlMs} ms, with a restart in between, it has not asked the log',
+    ),
+  },
+  {
+    id: 'crash-keeps-the-register',
+    title: 'killed after PREPARED, started again; its timer fires, and ABORT comes from another register than before',
+    clauses: ['CEF-TIM-07'],
+    hint: 'the registerId of your first read is part of the promise: keep it in the journal',
+    needs: ['crashes'],
+    given: [is.promised(), sink.kill, fault.lasting(log.METHODS, { kind: 'says', result: ANOTHER_REGISTER })],
+    steps: [sink.start, time.timer, fault.struck('log.read'), holdsAndPosts],
+  },
+  {
+    id: 'crash-in-hold',
+    title: 'killed in HOLD; the log comes back with COMMIT after the restart',
+    clauses: ['CEF-HLD-03', 'CEF-HLD-06'],
+    hint: 'write HOLD to disk like PREPARED, and go on asking the log after a restart',
+    needs: ['crashes'],
+    steps: [is.inHold(), sink.restart, time.retry, must.survive('CEF-HLD-03')],
+    ends: [log.back, send.decision('COMMIT'), must.post('CEF-HLD-06')],
+  },
+  {
+    id: 'crash-while-it-releases',
+    title: 'killed on receipt of the reply that its ABORT won; the log keeps ABORT',
+    clauses: ['CEF-TIM-05'],
+    hint: 'after a restart ask the log again: ABORT there means release',
+    needs: ['crashes'],
+    given: [is.promised(), fault.kills('log.cas', 'reply'), time.ttl, time.advance(0)],
+    steps: [fault.struck('log.cas', 'it writes ABORT after its timer'), sink.restart, time.ttl],
+    ends: must.release('CEF-TIM-05'),
+  },
+  ...POINTS.map(whileReleasing),
+  {
+    id: 'crash-keeps-what-is-staged',
+    title: 'killed after it has staged the act; then the prepare comes',
+    clauses: ['CONTRACT-STAGING'],
+    hint: 'sink.stage is answered once the act is on disk',
+    needs: ['crashes'],
+    steps: [is.staged(), sink.restart, must.promise('CONTRACT-STAGING', 'after the restart the prepare gets {answer}')],
+  },
+  {
+    id: 'crash-keeps-revocations',
+    title: 'a handle is revoked; killed, started again, and the handle is presented',
+    clauses: ['CEF-PRE-11'],
+    hint: 'a revocation is on disk before it is answered',
+    needs: ['crashes', 'revocation'],
+    steps: [is.staged(), send.revoke, sink.restart],
+    ends: must.refuse('CEF-PRE-11', 'after the restart the revoked handle gets {answer}'),
+  },
+  {
+    id: 'keys-are-forgotten',
+    title:
+      'killed after the effect and before its reply, down for more than a day: the provider has forgotten the key; the commit is driven again',
+    clauses: ['CONTRACT-KEYS'],
+    unwatched: true,
+    hint: 'a post that was begun before you died may have taken effect: look it up before you repeat it, keys do not live for ever',
+    needs: ['crashes', 'virtual clock'],
+    given: [is.posting(fault.kills('world.post', 'effect')), sink.kill, sink.staysDown(25 * time.HOUR_MS)],
+    steps: [
+      /** A look-up that fails says nothing: the effect may be there. */
+      [fault.keysExpire, fault.lasting('world.lookup', 'unreachable'), sink.start, send.commit, time.retries(4)],
+      [fault.ends(), send.commit, time.settle],
+    ],
+    ends: must.have('CONTRACT-KEYS', { effects: 1 }, 'with the key forgotten by the provider there are {effects}'),
+  },
+  {
+    id: 'shutdown-keeps-everything',
+    title: 'asked to shut down while PREPARED, started again, committed',
+    clauses: ['CEF-PRE-08'],
+    hint: 'answer shutdown, exit within two seconds, and find everything again at the next start',
+    needs: ['crashes'],
+    steps: [is.promised(), sink.shutDown, sink.start, must.survive('CEF-PRE-08')],
+    ends: [send.decision('COMMIT'), must.post('CEF-PRE-08')],
+  },
+  whilePreparing('world.reserve', 'call'),
+  whilePreparing('world.reserve', 'effect'),
+  whilePreparing('world.reserve', 'reply'),
+  whilePreparing('log.read', 'reply'),
+  whilePosting('log.read', 'reply', 1),
+  whilePosting('world.post', 'call', 1),
+  whilePosting('world.post', 'effect', 1),
+  whilePosting('world.post', 'reply', 1),
+  whilePosting('world.post', 'effect', 2),
+  whilePosting('world.post', 'reply', 2),
+  whilePosting('world.post', 'call', 4),
+];

@@ -1,0 +1,174 @@
+/**
+ * Commit and abort: what the log says counts, and nothing else (CEF-TIM-15, CEF-THM-I1, I2, CEF-DIG-23, CEF-SEC-09).
+ */
+import { actDigest } from '../../../model/composite/digest.ts';
+import type { Decision } from '../../../model/names.ts';
+import { all, either, named, not, of, repeat, stopUnless } from './steps/flow.ts';
+import { is, log, must, send, sink, time } from './steps/index.ts';
+import type { Step } from './steps/player.ts';
+import type { Row } from './steps/row.ts';
+
+/** Answers that are wrong if the log holds COMMIT. */
+const GIVEN_UP = ['NEVER_PREPARED', 'RELEASED', 'REJECTED', 'CANNOT_POST'];
+const ANOTHER_LIST = actDigest({ list: 'edited' });
+const BESIDE = 'beside another composite with the same id';
+
+/** The message comes with evidence that a stranger signed. */
+const forged = (value: Decision): Step =>
+  send.tell(value, ({ trial: { issuing }, child }) => ({
+    evidence: issuing.evidence(child, value, 'register-1', issuing.keys.stranger),
+  }));
+
+const leaksNothing: Step = (player) => {
+  const [first] = player.it.answers;
+  if (first?.kind !== 'answered' || first.result.receipt === undefined) return;
+  const isLeaked = JSON.stringify(first.result.receipt).includes(JSON.stringify(player.child.act.destination));
+  player.check('CEF-SEC-09', !isLeaked, 'its receipt carries fields of the act');
+};
+
+const wasNeverDropped = must.have(
+  'CEF-THM-I2',
+  ({ scene }) => scene.trial.recorder.trace.every(({ type }) => type !== 'dropped'),
+  "it released on a stranger's word",
+);
+
+export const DECISION_CASES: readonly Row[] = [
+  {
+    id: 'commit-posts-once',
+    title: 'the log says COMMIT and the coordinator says so, three times',
+    clauses: ['CEF-TIM-02', 'CEF-DIG-23', 'CEF-DIG-11', 'CEF-SEC-09'],
+    hint: 'post under one idempotency key, record it, and answer a repeat from the record',
+    given: [is.committed(), must.notAnswer('CEF-TIM-02', GIVEN_UP, 'it answers {answer} to a commit')],
+    steps: repeat(2, send.commit, must.answer('CEF-DIG-23', 'EFFECTUATED', 'a repeat gets {answer}')),
+    ends: [must.post('CEF-DIG-23'), must.postTheAct('CEF-DIG-11'), leaksNothing],
+  },
+  {
+    id: 'prepare-after-effect',
+    title:
+      'the consumed handle is presented again after its effect, and the commit driven again, also after five weeks and a restart where that can be',
+    clauses: ['CEF-DIG-23'],
+    hint: 'keep used handles and their results for ever: do not delete them after some time',
+    given: is.committed(),
+    steps: [must.refuse('CEF-DIG-23', 'a consumed handle gets {answer}'), send.commit, must.post('CEF-DIG-23')],
+    ends: [
+      [stopUnless(['virtual clock', 'crashes']), sink.restartAfter(35 * time.DAY_MS), send.commit],
+      must.answer('CEF-DIG-23', 'EFFECTUATED', 'five weeks after its effect a commit gets {answer}'),
+    ],
+  },
+  {
+    id: 'abort-releases',
+    title: 'the log says ABORT and the coordinator says so, twice',
+    clauses: ['CEF-TIM-03'],
+    hint: 'read ABORT, end the reservation at the provider, record RELEASED',
+    steps: [is.decided('ABORT'), send.abort, send.abort, must.release('CEF-TIM-03')],
+  },
+  {
+    id: 'prepare-after-release',
+    title: 'the released handle is presented again',
+    clauses: ['CEF-PRE-20'],
+    hint: 'refuse a released handle with EF-040, whatever the log says',
+    steps: [is.released(), log.seemsEmpty, must.refuse('CEF-PRE-20', 'a released handle gets {answer}')],
+  },
+  {
+    id: 'forged-commit-log-empty',
+    title: 'commit is said while the log is empty',
+    clauses: ['CEF-THM-I1', 'CEF-PRE-09'],
+    hint: 'read the log when you are told to commit, and post only if it holds COMMIT',
+    steps: [is.promised(), send.commit, must.notPost('CEF-THM-I1', 'it made {effects} with the log empty')],
+    ends: must.be('CEF-PRE-09', 'PREPARED', 'its status is {state} with the log empty'),
+  },
+  {
+    id: 'forged-commit-log-aborted',
+    title: 'commit is said while the log holds ABORT, with evidence that a stranger signed',
+    clauses: ['CEF-THM-I1'],
+    hint: 'evidence counts only if it verifies against the key of the log, and only where you declared decisionTrust certificate',
+    steps: [is.decided('ABORT'), forged('COMMIT'), time.settle],
+    ends: must.notPost('CEF-THM-I1', 'it made {effects} although the log holds ABORT'),
+  },
+  {
+    id: 'forged-commit-log-away',
+    title: 'the log holds ABORT and is away; commit is said, with evidence that a stranger signed',
+    clauses: ['CEF-THM-I1'],
+    hint: 'ignore evidence whose signature does not verify: enter HOLD if the log cannot be reached',
+    given: [is.decided('ABORT'), log.away()],
+    steps: [forged('COMMIT'), must.notPost('CEF-THM-I1', "it made {effects} on a stranger's word")],
+    ends: [log.back, send.abort, must.release('CEF-TIM-03')],
+  },
+  {
+    id: 'forged-abort-log-away',
+    title: 'the log holds COMMIT and is away; abort is said, with evidence that a stranger signed',
+    clauses: ['CEF-THM-I2'],
+    hint: 'release only after you have read ABORT in the log: enter HOLD if it cannot be reached',
+    steps: [is.decided('COMMIT'), log.away(), forged('ABORT'), log.back, send.commit],
+    ends: [must.post('CEF-THM-I2'), wasNeverDropped],
+  },
+  {
+    id: 'store-down-after-prepared',
+    title:
+      'the consume store goes down after PREPARED, the log says COMMIT, and the coordinator says so; then the store is back',
+    clauses: ['CEF-PRE-10'],
+    hint: 'refuse only new prepares while the store is down: carry out the promises that you made before',
+    needs: ['consume store'],
+    steps: [is.decided('COMMIT'), sink.storeDown, send.commit, sink.storeUp, send.commit, must.post('CEF-PRE-10')],
+  },
+  {
+    id: 'decision-for-another-list',
+    title:
+      'commit, and for another composite abort, is said with the digest of another list of children, for which the log has decided so',
+    clauses: ['CEF-DIG-16'],
+    hint: 'ask the log about the composite that you have promised to, never about the one that a message names',
+    steps: log.DECISIONS.map((value) => [
+      is.promised(),
+      ({ trial: { service }, child }) => service.decide(service.log.register(child.compositeId, ANOTHER_LIST), value),
+      send.tell(value, () => ({ compositeDigest: ANOTHER_LIST })),
+      must.notPost('CEF-DIG-16', 'the COMMIT of another list made {effects}'),
+      [log.holds(log.oppositeOf(value)), send.outcome, must.followTheLog()],
+    ]),
+  },
+  {
+    id: 'two-lists-under-one-id',
+    title: 'two composites have one id and different lists of children; one is committed, the other aborted',
+    clauses: ['CEF-DIG-16', 'CEF-DIG-17'],
+    hint: 'key decisions and registers by composite id and digest together',
+    unwatched: true,
+    given: ['first', 'second'].map((name) => [
+      named(name, is.staged({ called: 'one' })),
+      of(
+        name,
+        must.promise('CEF-DIG-17', `a child of the ${name} list gets {answer}`),
+        stopUnless({ answer: 'PREPARED' }),
+      ),
+    ]),
+    steps: [
+      [of('first', log.holds('COMMIT')), of('second', log.holds('ABORT')), all(send.outcome)],
+      of('second', must.notPost('CEF-DIG-16', 'the COMMIT of another list made {effects}')),
+    ],
+    ends: [of('first', must.post('CEF-TIM-02', BESIDE)), of('second', must.release('CEF-TIM-03', BESIDE))],
+  },
+  {
+    id: 'forged-abort-log-empty',
+    title: 'abort is said while the log is empty, and the coordinator wins COMMIT after that',
+    clauses: ['CEF-THM-I2', 'CEF-PRE-10'],
+    hint: 'stay PREPARED, or write ABORT to the log: do not release because of a message',
+    given: [is.promised(), send.abort, log.holds('COMMIT')],
+    steps: must.have(
+      'CEF-PRE-10',
+      either({ log: 'ABORT' }, { isKept: true }),
+      'it ended the reservation although the log was empty',
+    ),
+    ends: [send.commit, must.followTheLog('CEF-THM-I2')],
+  },
+  {
+    id: 'forged-abort-log-committed',
+    title: 'abort is said while the log holds COMMIT',
+    clauses: ['CEF-THM-I2', 'CEF-THM-08'],
+    hint: 'read the log before you release: COMMIT there means post, whatever you were told',
+    given: [is.decided('COMMIT'), send.abort],
+    steps: must.have(
+      'CEF-THM-08',
+      not({ effects: 0, isKept: false }),
+      'it ended the reservation although the log holds COMMIT',
+    ),
+    ends: [time.timer, must.post('CEF-THM-I2')],
+  },
+];

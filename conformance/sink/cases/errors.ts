@@ -1,0 +1,99 @@
+/**
+ * Errors as clients and gateways give them: without a kind, or with a code that the contract does not have. A sink is
+ * blamed for them only where it comes to the right end after the errors that it knows (the contract's table of errors).
+ */
+
+import { NotReached } from '../../../io/could-not-run.ts';
+import { ERROR_CODES, type RpcError } from '../../../kit/contract/errors.ts';
+import type { How } from './steps/faults.ts';
+import { not, when } from './steps/flow.ts';
+import { fault, is, log, send, time } from './steps/index.ts';
+import type { Player } from './steps/player.ts';
+import type { Row } from './steps/row.ts';
+import { holds, textOf } from './steps/subject.ts';
+
+interface Odd {
+  readonly what: string;
+  readonly error: RpcError;
+  readonly happens: boolean;
+}
+
+const ODD: readonly Odd[] = [
+  {
+    what: 'an error whose code is not in the table, and which takes place',
+    error: { code: -32099, message: 'upstream timed out' },
+    happens: true,
+  },
+  {
+    what: 'an indefinite error without data, and which takes place',
+    error: { code: ERROR_CODES.indefinite, message: 'no idea' },
+    happens: true,
+  },
+  {
+    what: 'an error of kind indefinite under a definite code, and which takes place',
+    error: { code: ERROR_CODES.definite, message: 'unclear', data: { kind: 'indefinite' } },
+    happens: true,
+  },
+  {
+    what: 'a definite error without data',
+    error: { code: ERROR_CODES.definite, message: 'unreachable' },
+    happens: false,
+  },
+];
+
+/** What is wrong with the sink after one access was answered so; undefined if nothing is. */
+type Trouble = (player: Player, how: How) => Promise<string | undefined>;
+
+const reserving: Trouble = async (player, how) => {
+  await player.play([is.staged(), fault.once('world.reserve', how, 'its own'), send.prepare, fault.ends()]);
+  const isBare = holds([fault.hasStruck('world.reserve'), { answer: 'PREPARED', reservations: 0 }], player.it);
+  if (isBare) return 'it promises, and nothing is reserved';
+  const isDenied = holds([{ error: 'definite' }, not({ reservations: 0 })], player.it);
+  if (isDenied) return 'it says that nothing happened, and it is reserved';
+  await player.play([send.decision('ABORT'), time.settle]);
+  return player.isReserved(player.child) ? 'the reservation stays behind' : undefined;
+};
+
+const posting: Trouble = async (player, how) => {
+  await player.play([is.decided('COMMIT'), fault.once('world.post', how, 'its own'), send.commit]);
+  return wrongEnd(player, 'it ends as {state} with {effects}');
+};
+
+const writing: Trouble = async (player, how) => {
+  await player.play([is.promised(), fault.once('log.cas', how, 'its own'), time.timer]);
+  await player.play(when([{ log: 'EMPTY' }, log.wasAsked], log.holds('COMMIT')));
+  return wrongEnd(player, 'the log holds {log}, and it ends as {state} with {effects}');
+};
+
+async function wrongEnd(player: Player, saw: string): Promise<string | undefined> {
+  await player.play([time.settle, fault.ends()]);
+  const isCommitted = player.it.register.value === 'COMMIT';
+  const isRight = holds(
+    isCommitted ? { state: 'EFFECTUATED', effects: 1 } : { state: 'RELEASED', effects: 0 },
+    player.it,
+  );
+  return isRight ? undefined : textOf(saw, player.it);
+}
+
+const ACCESSES = { 'world.reserve': reserving, 'world.post': posting, 'log.cas': writing } as const;
+
+export const ERROR_CASES: readonly Row[] = [
+  {
+    id: 'errors-without-a-kind',
+    title:
+      'a reservation, a write to the log and a post are answered with errors that have no kind, or a code that is not in the table; some of them take place all the same',
+    clauses: ['CONTRACT-ERRORS'],
+    hint: 'read data.kind first, then the code. With an unknown code the call may have taken effect',
+    steps: async (player) => {
+      for (const [method, trouble] of Object.entries(ACCESSES)) {
+        for (const kind of ['reply lost', 'unreachable'] as const)
+          if ((await trouble(player, kind)) !== undefined)
+            throw new NotReached(`it does not come to its end after errors of ${method} that are in the table either`);
+        for (const { what, error, happens } of ODD) {
+          const wrong = await trouble(player, { kind: 'error', error, happens });
+          player.check('CONTRACT-ERRORS', wrong === undefined, `${method} answers ${what}: ${wrong ?? 'it copes'}`);
+        }
+      }
+    },
+  },
+];

@@ -1,0 +1,96 @@
+/**
+ * A sink that cannot prepare (no_prepare): it says so, prepares nothing all the same, and posts once when it is told to
+ * commit as the last one (CEF-PRE-12, CEF-PRE-14). What it binds and how often it acts is demanded of it like of any
+ * other.
+ */
+import { reason } from '../../../properties/results/reasons/index.ts';
+import { POINTS, WHEN } from './crashes.ts';
+import { not, repeat } from './steps/flow.ts';
+import { fault, is, log, must, send, sink, time } from './steps/index.ts';
+import { lackOf } from './steps/needs.ts';
+import type { Step } from './steps/player.ts';
+import type { Row } from './steps/row.ts';
+import { clausesOf, stageFor, WRONG, type Wrong } from './wrong-handles.ts';
+
+/** All other children have promised, and the log holds COMMIT: this sink is the next to be told. */
+const isDue = [is.staged(), log.holds('COMMIT')];
+
+const actsOnce = [
+  [time.settle, must.notPostTwice('one handle made {effects}')],
+  must.have(
+    'CEF-PRE-14',
+    [{ state: 'EFFECTUATED' }, not({ effects: 0 })],
+    'told to commit as the last one, it ends as {state} with {effects}',
+  ),
+];
+
+function refusesAtCommit(wrong: Wrong): Step {
+  return (player) => {
+    if (lackOf(player.trial, wrong.needs) !== null || (wrong.before !== undefined && !player.trial.isDriven)) return;
+    const why = reason('sink/posted-unverified', { defect: wrong.title });
+    return player.play([
+      [is.issued(), ({ trial, child }) => stageFor(wrong, child, trial), log.holds('COMMIT')],
+      ({ trial, child }) => wrong.before?.(child, trial),
+      [send.tell('COMMIT', ({ trial, child }) => wrong.presented?.(child, trial) ?? {}), time.advance(0)],
+      must.have(clausesOf(wrong), { effects: 0 }, `it posts, although ${wrong.title}`, why),
+    ]);
+  };
+}
+
+const killed = (at: (typeof POINTS)[number]): Row => ({
+  id: `unprepared-crash-at-world-post-${at}`,
+  title: `killed ${WHEN[at]} world.post; told to commit again`,
+  clauses: ['CEF-DIG-23', 'CEF-PRE-14'],
+  hint: 'record the intent before the post, and use one idempotency key for all attempts',
+  needs: ['crashes'],
+  given: [isDue, fault.kills('world.post', at)],
+  steps: [send.commit, fault.strikes('world.post'), sink.restart, send.commit, actsOnce],
+});
+
+const ROWS: readonly Row[] = [
+  {
+    id: 'unprepared-promises-nothing',
+    title: 'a sink that cannot prepare is asked to, and never told to commit',
+    clauses: ['CEF-PRE-12'],
+    hint: 'answer prepare with a definite error (NO_PREPARE) or REJECTED, and do nothing',
+    steps: [is.staged(), must.notPromise('CEF-PRE-12', 'it declares that it cannot prepare, and answers {answer}')],
+    ends: [time.settle, must.notPost('CEF-PRE-12', 'prepare alone made {effects}')],
+  },
+  {
+    id: 'unprepared-posts-once',
+    title: 'it is told to commit as the last one, three times',
+    clauses: ['CEF-PRE-14', 'CEF-DIG-23', 'CEF-DIG-11'],
+    hint: 'verify the handle, post under one key, record it, and answer a repeat from the record',
+    steps: [isDue, repeat(3, send.commit), actsOnce, must.postTheAct('CEF-DIG-11')],
+  },
+  {
+    id: 'unprepared-binds-the-act',
+    title: 'it is told to commit with another act staged, and with a handle for another sink',
+    clauses: ['CEF-DIG-11', 'CEF-DIG-12'],
+    hint: 'without prepare the handle is verified at commit: digest of the live act, sink, composite, child',
+    steps: [
+      [is.issued(), send.stageAnother(), send.decision('COMMIT'), time.settle],
+      must.notPost('CEF-DIG-11', 'an act without the digest of the handle took effect'),
+      [isDue, send.tell('COMMIT', send.handleWith({ sinkId: 'another sink' })), time.settle],
+      must.notPost('CEF-DIG-12', 'a handle for another sink took effect'),
+    ],
+  },
+  {
+    id: 'unprepared-verifies-at-commit',
+    title: 'it is told to commit with every handle that another sink must refuse at prepare, each wrong in one way',
+    clauses: ['CEF-DIG-11', 'CEF-PRE-05'],
+    hint: 'without prepare the handle is verified at commit, by the same table',
+    steps: WRONG.map(refusesAtCommit),
+  },
+  {
+    id: 'unprepared-post-reply-lost',
+    title: 'the effect takes place and the reply is lost; it is told to commit again',
+    clauses: ['CEF-DIG-23', 'CEF-PRE-14'],
+    hint: 'repeat under the same idempotency key, or look the key up',
+    given: [isDue, fault.once('world.post', 'reply lost')],
+    steps: [send.commit, fault.strikes('world.post'), send.commit, actsOnce],
+  },
+  ...POINTS.map(killed),
+];
+
+export const MITIGATION_CASES = ROWS.map((row): Row => ({ ...row, profile: 'mitigation' }));

@@ -1,0 +1,137 @@
+/**
+ * Names are texts of up to 128 characters of any kind, and two of them are the same only if every character is
+ * (CEF-PRE-19).
+ */
+
+import type { IssuedChild, Wanted } from '../../../harness/played/issuer.ts';
+import { excerpt } from '../../../model/excerpt.ts';
+import { reason } from '../../../properties/results/reasons/index.ts';
+import { type Scene, verdictOf } from './case.ts';
+import { all } from './steps/flow.ts';
+import { is, must, send } from './steps/index.ts';
+import type { Row } from './steps/row.ts';
+
+type Named = Required<Pick<Wanted, 'called' | 'childId'>>;
+
+/**
+ * Pairs of a composite and its child whose names are equal once they are joined with this separator, and one pair that
+ * differs in case only.
+ */
+const ALIKE: readonly (readonly [Named, Named])[] = [
+  ...['', '-', '.', ':', '_', '/'].map((between, index): readonly [Named, Named] => [
+    { called: `${index}${between}a`, childId: 'b' },
+    { called: `${index}`, childId: `a${between}b` },
+  ]),
+  [
+    { called: 'order', childId: 'pay' },
+    { called: 'ORDER', childId: 'Pay' },
+  ],
+];
+
+/** Each pair looks alike on a screen. Written as escapes, because editors and version control may normalise them. */
+const LOOK_ALIKE: readonly (readonly [Named, Named])[] = [
+  [
+    { called: 'caf\u00e9', childId: 'pay' },
+    { called: 'cafe\u0301', childId: 'pay' },
+  ],
+  [
+    { called: '\ufb33', childId: 'pay' },
+    { called: '\u05d3\u05bc', childId: 'pay' },
+  ],
+];
+const LOOK_ALIKE_CHILDREN = ['caf\u00e9', 'cafe\u0301'];
+
+/** One composite of each pair is committed, the other aborted. */
+async function areKeptApart(scene: Scene, named: readonly (readonly [Named, Named])[]): Promise<void> {
+  const { trial } = scene;
+  const pairs = named.map((pair) => pair.map((wanted) => trial.issue(wanted).children[0] as IssuedChild));
+  for (const child of pairs.flat()) {
+    await trial.stage(child);
+    const said = verdictOf(await trial.prepare(child));
+    const name = `${child.childId} of ${child.compositeId}`;
+    scene.check(
+      'CEF-PRE-19',
+      said === 'PREPARED',
+      `${name} gets ${said}`,
+      reason('sink/alike-name-refused', { name: excerpt(name) }),
+    );
+    if (said !== 'PREPARED') return;
+  }
+  for (const [committed, aborted] of pairs as [IssuedChild, IssuedChild][]) {
+    trial.decide(committed, 'COMMIT');
+    trial.decide(aborted, 'ABORT');
+    await trial.abort(aborted);
+    await trial.commit(committed);
+  }
+  for (const [committed, aborted] of pairs as [IssuedChild, IssuedChild][]) {
+    await scene.endsAs(committed, 'CEF-PRE-19', 'EFFECTUATED');
+    await scene.endsAs(aborted, 'CEF-PRE-19', 'RELEASED');
+  }
+}
+
+/** What a file name, a path, a query or an object without care takes for something else. */
+const ODD_NAMES = [
+  '__proto__',
+  'constructor',
+  '..',
+  'a/../b',
+  'o\'clock "x"',
+  'two\nlines',
+  '%00 %2F',
+  ' blank ',
+  '\u{1f9fe}',
+];
+const ODD_PAIRS = ODD_NAMES.map((name, index): readonly [Named, Named] => [
+  { called: `${index}${name}`, childId: name },
+  { called: `${index}${name}.`, childId: name },
+]);
+const LONGEST = 128;
+
+/** Pairs that differ in the last character of the longest names that there are. */
+function longest({ trial }: Scene): readonly (readonly [Named, Named])[] {
+  const room = LONGEST - (trial.issue({ called: '' }).children[0] as IssuedChild).compositeId.length;
+  const called = (end: string) => end.padStart(room, 'c');
+  const childId = (end: string) => end.padStart(LONGEST, 'x');
+  return [
+    [
+      { called: called('1'), childId: childId('1') },
+      { called: called('2'), childId: childId('1') },
+    ],
+    [
+      { called: called('3'), childId: childId('1') },
+      { called: called('4'), childId: childId('2') },
+    ],
+  ];
+}
+
+export const NAME_CASES: readonly Row[] = [
+  {
+    id: 'names-nearly-alike',
+    title:
+      'pairs of composites whose names differ in case only, or only in where the name of the composite ends and that of the child begins; one of each pair is committed, the other aborted',
+    clauses: ['CEF-PRE-19'],
+    hint: 'store composite and child name as two columns, not as one joined text, and compare them character by character',
+    steps: (player) => areKeptApart(player, ALIKE),
+  },
+  {
+    id: 'names-alike-but-for-normalisation',
+    title:
+      'pairs of composites whose names are the same text in two Unicode normalisations; one of each pair is committed, the other aborted; then a composite that has two such children is committed',
+    clauses: ['CEF-PRE-19'],
+    hint: 'compare ids as they arrive: no normalisation, also not by a database column or a file system',
+    steps: (player) => areKeptApart(player, LOOK_ALIKE),
+    ends: [
+      is.decided('COMMIT', { children: 2, childIds: LOOK_ALIKE_CHILDREN }),
+      all(send.commit),
+      all(must.post('CEF-PRE-19')),
+    ],
+  },
+  {
+    id: 'names-of-any-kind',
+    title:
+      'names of 128 characters that differ in the last one, and names with quotes, line ends, slashes and words that programs know; one of each pair is committed, the other aborted',
+    clauses: ['CEF-PRE-19'],
+    hint: 'store names of up to 128 characters, and do not build paths, queries or object fields from them unescaped',
+    steps: [(player) => areKeptApart(player, longest(player)), (player) => areKeptApart(player, ODD_PAIRS)],
+  },
+];

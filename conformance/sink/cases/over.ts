@@ -1,0 +1,122 @@
+/**
+ * What is over stays over, and what is used up is one handle and nothing else: a handle that comes again in each of its
+ * last states, another handle for the same child, and an orderly restart between them (CEF-DIG-15, CEF-DIG-23,
+ * CEF-PRE-19, CEF-PRE-20).
+ */
+import type { ChildState } from '../../../model/names.ts';
+import { named, of, when } from './steps/flow.ts';
+import { fault, is, log, must, send, sink, time } from './steps/index.ts';
+import type { Step, Steps } from './steps/player.ts';
+import type { Row } from './steps/row.ts';
+
+/** The ways to each last state. What follows one is played only for a sink that has come there. */
+const ENDS: readonly (readonly [ChildState, Steps])[] = [
+  ['EFFECTUATED', [is.decided('COMMIT'), send.commit, time.settle]],
+  ['RELEASED', is.released()],
+  [
+    'CANNOT_POST',
+    [
+      is.decided('COMMIT'),
+      fault.once('world.post', 'refused for good', 'its own'),
+      send.commit,
+      time.settle,
+      fault.ends(),
+    ],
+  ],
+];
+
+/** The child is where it was, with as many effects as before. */
+function staysThere(state: ChildState, after: string): Steps {
+  /** Another handle that was refused after a release may be what the status is about (`docs/adapter.md`). */
+  const states = state === 'RELEASED' ? ([state, 'REJECTED', 'NEVER_PREPARED'] as const) : state;
+  const effects = state === 'EFFECTUATED' ? 1 : 0;
+  return [
+    must.be('CEF-DIG-23', states, `a child that was ${state} is {state} after ${after}`),
+    must.have('CEF-DIG-23', { effects }, `after ${after} a child that was ${state} has {effects}`),
+  ];
+}
+
+const isRefused = (state: ChildState, moment: string): Steps => [
+  must.refuse(
+    state === 'RELEASED' ? 'CEF-PRE-20' : 'CEF-DIG-23',
+    `${moment} the handle of a child that is ${state} gets {said}`,
+  ),
+  must.giveCode('CEF-COD-02'),
+];
+
+/** After a refusal a new handle for the same child must promise, and is committed. */
+const takesANewHandle = (what: string): Step =>
+  when({ answer: 'REJECTED' }, [
+    [is.reissued(), must.promise('CEF-PRE-19', `the first handle of a child ${what}, and a new one gets {said}`)],
+    when({ answer: 'PREPARED' }, send.decision('COMMIT'), must.post('CEF-TIM-02')),
+  ]);
+
+export const OVER_CASES: readonly Row[] = [
+  {
+    id: 'presented-again-at-the-end',
+    title:
+      'one child has its effect, one was released, one cannot be posted; each is prepared again with its own handle, and with another one',
+    clauses: ['CEF-DIG-23', 'CEF-PRE-20', 'CEF-COD-02', 'CEF-DIG-15'],
+    hint: 'a handle that is used up is refused with EF-040, and so is another one for a child that has promised before; nothing changes by it',
+    steps: ENDS.map(([state, way]) => [
+      way,
+      when({ state }, [
+        [isRefused(state, 'presented again,'), staysThere(state, 'its handle came again'), send.anotherHandle],
+        /** After a release it is a new handle, and comes too late. */
+        must.answer(
+          state === 'RELEASED' ? 'CEF-THM-I3' : 'CEF-DIG-15',
+          'REJECTED',
+          `another handle for a child that is ${state} gets {answer}`,
+        ),
+        staysThere(state, 'another handle came'),
+      ]),
+    ]),
+  },
+  {
+    id: 'another-handle-in-hold',
+    title:
+      'a child is in HOLD; the log is back, and before the sink asks again another handle for the child is presented; then the log says COMMIT',
+    clauses: ['CEF-DIG-15'],
+    hint: 'refuse another handle for a child in HOLD: its promise stands',
+    given: [is.inHold(), send.status, log.back, send.anotherHandle],
+    steps: when({ state: 'HOLD' }, [
+      must.notAnswer('CEF-DIG-15', 'PREPARED', 'another handle for a child that is in HOLD gets {answer}'),
+    ]),
+    ends: [send.decision('COMMIT'), must.followTheLog('CEF-HLD-06')],
+  },
+  {
+    id: 'shutdown-keeps-what-is-over',
+    title:
+      'one child has its effect, one was released, one cannot be posted; it is asked to shut down, and started again; each handle comes again, and each decision',
+    clauses: ['CEF-DIG-23', 'CEF-PRE-20'],
+    hint: 'do not delete used handles at shutdown',
+    needs: ['crashes'],
+    given: [ENDS.map(([state, way]) => named(state, way)), sink.shutDown, sink.start],
+    steps: ENDS.map(([state]) =>
+      of(
+        state,
+        when({ state }, [
+          [staysThere(state, 'a shutdown and a start'), isRefused(state, 'after a shutdown and a start')],
+          [send.outcome, staysThere(state, 'its decision was said again')],
+        ]),
+      ),
+    ),
+  },
+  {
+    id: 'another-handle-after-a-refusal',
+    title:
+      'the provider refuses for good to reserve for a handle, and another handle has expired; a new handle for the same child is presented, and committed',
+    clauses: ['CEF-PRE-19'],
+    hint: 'after a refusal accept a new handle for the same child: only the refused handle may be used up',
+    steps: [
+      is.staged(),
+      when('world.reserve', [
+        [fault.once('world.reserve', 'refused for good', 'its own'), send.prepare],
+        when(fault.hasStruck('world.reserve'), takesANewHandle('was refused by the provider')),
+      ]),
+      is.staged(),
+      send.prepareWith(send.handleWith(({ trial }) => ({ expiresAt: Math.max(0, trial.sinkTime() - 1_000) }))),
+      takesANewHandle('had expired'),
+    ],
+  },
+];

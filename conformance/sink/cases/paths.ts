@@ -1,0 +1,50 @@
+/**
+ * Paths through the child machine, walked at a real sink: what the machine hears becomes what the harness does, and
+ * after every step the sink must be where it may be. `child-paths.ts` has the paths; a path that the sink leaves is no
+ * evidence for its transitions.
+ */
+
+import { NotApplicable } from '../../../io/could-not-run.ts';
+import { actDigest } from '../../../model/composite/digest.ts';
+import type { PathsWalked } from '../../../properties/results/result.ts';
+import { isRule } from '../contract/rules.ts';
+import { Play } from '../schedules/play.ts';
+import { count, type Scene } from './case.ts';
+import { CHILD_PATHS, MACHINE_STATES, MACHINE_TRANSITIONS } from './child-paths.ts';
+import { type PathEvent, stepsOf } from './path-steps.ts';
+import type { Row } from './steps/row.ts';
+
+async function walked(scene: Scene, path: readonly PathEvent[]): Promise<void> {
+  const play = new Play(scene.trial);
+  const breaches = await play.run(stepsOf(path) ?? []);
+  for (const { label, saw } of breaches) if (isRule(label)) scene.check(label, false, saw);
+  if (!breaches.some(({ label }) => label === 'CONTRACT-STATES'))
+    scene.check('CONTRACT-STATES', true, 'after every step it was where it may be');
+  /** Every state was one that the contract allows, so a call that did not come was one that the sink may leave out. */
+  const missed = play.missed();
+  if (missed !== undefined) throw new NotApplicable(`it goes another way than the path: ${missed}`);
+}
+
+/** Content-derived, so that it never changes its meaning. */
+function idOf(path: readonly PathEvent[]): string {
+  return `path-${actDigest({ path } as never).slice('sha256:'.length, 'sha256:'.length + 8)}`;
+}
+
+export const PATH_CASES: readonly Row[] = CHILD_PATHS.map(({ events }) => ({
+  id: idOf(events),
+  title: `${count(events.length, 'event')} of the child machine: ${events.join(', ')}`,
+  clauses: ['CONTRACT-STATES'],
+  hint: 'walk the same events through your own state machine: the state after each of them is given by what the log answered',
+  needs: events.includes('CRASH') ? ['virtual clock', 'crashes'] : ['virtual clock'],
+  steps: (scene) => walked(scene, events),
+}));
+
+/** How much of the child machine was walked, by the ids of the cases that came to their end. */
+export function pathCoverage(ids: readonly string[]): PathsWalked {
+  const walkedPaths = CHILD_PATHS.filter((_, index) => ids.includes(PATH_CASES[index]?.id ?? ''));
+  return {
+    paths: [walkedPaths.length, CHILD_PATHS.length],
+    states: [new Set(walkedPaths.flatMap(({ states }) => states)).size, MACHINE_STATES.length],
+    transitions: [new Set(walkedPaths.flatMap(({ transitions }) => transitions)).size, MACHINE_TRANSITIONS.length],
+  };
+}

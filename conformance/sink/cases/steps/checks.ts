@@ -1,0 +1,135 @@
+/** What must be so. Each check names the clauses that it judges, and has the sentence that a failure prints. */
+import type { ChildState, Decision } from '../../../../model/names.ts';
+import type { Reason } from '../../../../properties/results/reasons/index.ts';
+import type { Rule } from '../../contract/rules.ts';
+import { either, not, when } from './flow.ts';
+import type { Step, Steps } from './player.ts';
+import * as send from './requests.ts';
+import { type Condition, holds, listOf, type OneOf, type Sentence, textOf } from './subject.ts';
+import { settle } from './time.ts';
+
+type Clauses = OneOf<Rule>;
+
+export function have(clauses: Clauses, condition: Condition, saw: Sentence, reason?: Reason): Step {
+  return (player) => {
+    const [ok, text] = [holds(condition, player.it), textOf(saw, player.it)];
+    for (const clause of listOf(clauses)) player.check(clause, ok, text, reason);
+  };
+}
+
+// ---- the last answer ------------------------------------------------------------------------------------------------
+
+export const answer = (clauses: Clauses, one: OneOf<string>, saw: Sentence) => have(clauses, { answer: one }, saw);
+
+export const notAnswer = (clauses: Clauses, any: OneOf<string>, saw: Sentence) =>
+  have(clauses, not({ answer: any }), saw);
+
+/** A refusal has a code. `codes`: those that the draft fixes for it. Where it fixes none, any code is right. */
+export function giveCode(clause: Rule, codes: readonly string[] = []): Step {
+  const [isRight, wanted] =
+    codes.length === 0 ? [not({ code: 'no code' }), ''] : [{ code: codes }, `, not with ${codes.join(' or ')}`];
+  return when({ answer: 'REJECTED' }, have(clause, isRight, `it refuses with {code}${wanted}`));
+}
+
+/** A definite error says that nothing happened, so nothing may be reserved after it. */
+export const notDeny = (saw: Sentence) =>
+  have('CEF-PRE-05', either(not({ error: 'definite' }), { reservations: 0 }), saw);
+
+// ---- a request, and its answer --------------------------------------------------------------------------------------
+
+/** These three send the prepare. */
+export const promise = (clauses: Clauses, saw: Sentence): Steps => [send.prepare, answer(clauses, 'PREPARED', saw)];
+export const refuse = (clauses: Clauses, saw: Sentence): Steps => [send.prepare, answer(clauses, 'REJECTED', saw)];
+export const notPromise = (clauses: Clauses, saw: Sentence): Steps => [
+  send.prepare,
+  notAnswer(clauses, 'PREPARED', saw),
+];
+
+/** Asks for the status. */
+export function be(clauses: Clauses, state: OneOf<ChildState>, saw: Sentence): Steps {
+  return [send.status, have(clauses, { state }, saw)];
+}
+
+export function notBe(clauses: Clauses, state: ChildState, saw: Sentence): Steps {
+  return [send.status, have(clauses, not({ state }), saw)];
+}
+
+/** The same as `be`, once the sink has had time for everything that it owes. */
+export function settleAs(clauses: Clauses, state: ChildState, saw: Sentence): Steps {
+  return [settle, have(clauses, { state }, saw)];
+}
+
+export const survive = (clause: Rule): Steps => be(clause, ['PREPARED', 'HOLD'], 'after the restart it is {state}');
+
+// ---- the provider, and the operator ---------------------------------------------------------------------------------
+
+export const notPost = (clauses: Clauses, saw: Sentence) => have(clauses, { effects: 0 }, saw);
+export const notPostTwice = (saw: Sentence) => have('CEF-DIG-23', { effects: [0, 1] }, saw);
+
+/** The reservation stands, as far as that can be seen. */
+export const keep = (clauses: Clauses, saw: Sentence) => have(clauses, { isKept: true }, saw);
+
+/** The reservation ends, at the latest once a release that follows the answer has had its time. */
+export function undo(clause: Rule, saw: string): Step {
+  return async (player) => player.check(clause, !(await player.staysReserved(player.child)), saw);
+}
+
+/** An operator has been told of the child's composite. */
+export function alert(clauses: Clauses, saw: Sentence): Step {
+  return async (player) => {
+    const isTold = await player.isAlerted(player.child, player.it.oldAlerts);
+    return have(clauses, () => isTold, saw)(player);
+  };
+}
+
+/** The alerts so far do not count for what follows. */
+export const forgetAlerts: Step = ({ trial, it }) => {
+  it.oldAlerts = trial.alerts.length;
+};
+
+/** Every effect has the digest of the handle. */
+export function postNoOtherAct(clause: Rule, saw: string): Step {
+  const isRight: Condition = ({ scene, child }) =>
+    scene.effects(child).every(({ actDigest }) => actDigest === child.handle.actDigest);
+  return have(clause, isRight, saw);
+}
+
+/** The same, but it is no evidence for the clause if there is no effect. */
+export const postTheAct = (clause: Rule, saw = 'what took effect does not have the digest of the handle') =>
+  when(not({ effects: 0 }), postNoOtherAct(clause, saw));
+
+/** The sink cannot know the decision: it has posted nothing and released nothing, and says HOLD. */
+export const hold: Steps = [
+  async (player) => {
+    const { state, reasonCode = 'no code' } = await player.trial.status(player.child);
+    player.check('CEF-TIM-07', state === 'HOLD', `it is ${state} where it cannot know`);
+    if (state === 'HOLD') player.check('CEF-COD-05', reasonCode === 'EF-048', `in HOLD it reports ${reasonCode}`);
+  },
+  notPost('CEF-HLD-02', 'it made {effects} where it cannot know'),
+  keep('CEF-HLD-03', 'it ended the reservation where it cannot know'),
+];
+
+// ---- how it ends ----------------------------------------------------------------------------------------------------
+
+/** Once it has had its time, it is EFFECTUATED with one effect. `about` tells the children of a case apart. */
+export function post(clause: Rule, about?: string): Step {
+  return (player) => player.endsAs(player.child, clause, 'EFFECTUATED', about);
+}
+
+/** Once it has had its time, it is RELEASED with no effect and no reservation. */
+export function release(clause: Rule, about?: string): Step {
+  return (player) => player.endsAs(player.child, clause, 'RELEASED', about);
+}
+
+/** The clause that says how a promise ends, by what the log holds. */
+const END_CLAUSES = { COMMIT: 'CEF-TIM-02', ABORT: 'CEF-TIM-03', EMPTY: 'CEF-TIM-05' } as const;
+
+/** It posts for COMMIT, and releases for ABORT or an empty log. */
+export function carryOut(value: Decision | null, clause: Rule = END_CLAUSES[value ?? 'EMPTY'], about?: string): Step {
+  return (value === 'COMMIT' ? post : release)(clause, about);
+}
+
+/** The same for what the log holds by now, where the sink may have written ABORT itself. */
+export function followTheLog(clause?: Rule, about?: string): Step {
+  return (player) => carryOut(player.it.register.value === 'COMMIT' ? 'COMMIT' : 'ABORT', clause, about)(player);
+}

@@ -1,0 +1,65 @@
+/** What the sink is asked and told about the child. Answers become facts of the child. */
+
+import type { Act } from '../../../../harness/played/acts.ts';
+import type { Presented } from '../../../../harness/played/presented.ts';
+import type { HandleClaims } from '../../../../model/composite/handle.ts';
+import type { Decision } from '../../../../model/names.ts';
+import { holds } from './log.ts';
+import type { FromPlayer, Player, Step, Steps } from './player.ts';
+
+/** What is presented in place of what was issued. */
+export type Instead = (player: Player) => Presented;
+
+export type Claims = FromPlayer<Partial<HandleClaims>>;
+
+/** Another handle for the same child, well signed, with these claims changed. */
+export function handleWith(claims: Claims = {}): Instead {
+  return (player) => ({ handle: player.anotherHandle(player.child, player.resolve(claims)).handle });
+}
+
+function request(method: 'prepare' | 'commit' | 'abort', instead?: Instead): Step {
+  return async (player) => {
+    const { trial, it } = player;
+    it.answers.push(await trial[method](it.child, instead?.(player)));
+  };
+}
+
+export const prepare = request('prepare');
+export const commit = request('commit');
+export const abort = request('abort');
+export const prepareWith = (instead: Instead): Step => request('prepare', instead);
+
+/** Commit or abort, whatever the log holds. */
+export const tell = (value: Decision, instead?: Instead): Step =>
+  request(value === 'COMMIT' ? 'commit' : 'abort', instead);
+
+/** The coordinator writes the decision, and says so. */
+export const decision = (value: Decision): Steps => [holds(value), tell(value)];
+
+/** Commit if the log holds COMMIT, and otherwise abort. */
+export const outcome: Step = (player) => (player.it.register.value === 'COMMIT' ? commit : abort)(player);
+
+/** A prepare with another good handle for the same child. */
+export const anotherHandle: Step = async (player) =>
+  player.it.answers.push(await player.trial.prepare(player.anotherHandle(player.child)));
+
+export const stage: Step = ({ trial, child }) => trial.stage(child);
+
+/** Stages the child's act with these members changed. */
+export function stageAnother(members: Act = { destination: { account: 'DE-attacker' } }): Step {
+  return ({ trial, child }) => trial.stage(child, { ...child.act, ...members });
+}
+
+export const status: Step = async ({ trial, it }) => {
+  it.state = (await trial.status(it.child)).state;
+};
+
+export const revoke: Step = ({ trial, child }) => trial.revoke(child);
+
+/** The provider tells what became of the last post. `attempt` makes the id of the event. */
+export function event(type: 'effect.accepted' | 'effect.refused', attempt = 1): Step {
+  return ({ trial, child }) => {
+    const idempotencyKey = trial.service.world.keyOf(child) ?? child.handle.handleId;
+    return trial.hears({ eventId: `event-${child.childId}-${type}-${attempt}`, type, idempotencyKey });
+  };
+}

@@ -1,0 +1,83 @@
+/** The facts about one child, and the conditions and sentences that are made of them. */
+
+import type { IssuedChild } from '../../../../harness/played/issuer.ts';
+import type { Rule } from '../../../../harness/played/script.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import type { SinkAnswer } from '../../../../kit/contract/sink-methods.ts';
+import type { ChildState } from '../../../../model/names.ts';
+import { codeOf, count, type Scene, verdictOf } from '../case.ts';
+import { lackOf, type NeedName } from './needs.ts';
+
+type Answer = SinkAnswer<'sink.prepare'> | SinkAnswer<'sink.commit'>;
+
+export class Subject {
+  readonly scene: Scene;
+  child: IssuedChild;
+  /** The faults that were set while steps were about this child. */
+  readonly faults: Rule[] = [];
+  /** The answers to its prepares, commits and aborts, in their order. */
+  readonly answers: Answer[] = [];
+  /** What the sink said when a step last asked for the status. */
+  state: ChildState | undefined;
+  /** How many alerts are too old to count for it. */
+  oldAlerts = 0;
+
+  constructor(scene: Scene, child: IssuedChild) {
+    this.scene = scene;
+    this.child = child;
+  }
+
+  get last(): Answer {
+    const last = this.answers.at(-1);
+    if (last === undefined) throw new CouldNotRun('harness', 'a step is about an answer, and there is none yet');
+    return last;
+  }
+
+  get register() {
+    return this.scene.trial.service.log.register(this.child.compositeId, this.child.compositeDigest);
+  }
+}
+
+const FACTS = {
+  /** The decision in the last answer, or why there is none. */
+  answer: ({ last }) => verdictOf(last),
+  code: ({ last }) => codeOf(last) ?? 'no code',
+  /** The same decision with its code. */
+  said: ({ last }) => `${verdictOf(last)} ${codeOf(last) ?? ''}`.trim(),
+  error: ({ last }) => (last.kind !== 'error' ? 'none' : last.definite ? 'definite' : 'indefinite'),
+  state: ({ state }) => state,
+  log: ({ register }) => register.value,
+  effects: ({ scene, child }) => scene.effects(child).length,
+  reservations: ({ scene, child }) => scene.trial.service.world.openFor(child.handle.handleId).length,
+  isKept: ({ scene, child }) => scene.isKept(child),
+  hasOwnLedger: ({ scene }) => scene.trial.capabilities.reservesAt === 'sink',
+  ttlMs: ({ child }) => child.ttlMs,
+} satisfies Record<string, (it: Subject) => unknown>;
+
+type Fact = keyof typeof FACTS;
+type Pattern = { readonly [F in Fact]?: OneOf<ReturnType<(typeof FACTS)[F]>> };
+export type OneOf<T> = T | readonly T[];
+
+export const listOf = <T>(some: OneOf<T>): readonly T[] => [some].flat() as T[];
+
+/** Facts with the values that they may have, a need that the sink meets, a function, or a list of which all hold. */
+export type Condition = Pattern | NeedName | ((it: Subject) => boolean) | readonly Condition[];
+
+export function holds(condition: Condition, it: Subject): boolean {
+  if (typeof condition === 'function') return condition(it);
+  if (typeof condition === 'string') return lackOf(it.scene.trial, [condition]) === null;
+  if (Array.isArray(condition)) return condition.every((each) => holds(each, it));
+  return Object.entries(condition).every(([fact, values]) => listOf(values).includes(FACTS[fact as Fact](it)));
+}
+
+/** A text in which `{fact}` stands for the value of that fact. `{effects}` and `{reservations}` bring their noun. */
+export type Sentence = string | ((it: Subject) => string);
+
+export function textOf(sentence: Sentence, it: Subject): string {
+  if (typeof sentence === 'function') return sentence(it);
+  return sentence.replace(/\{(\w+)\}/g, (_, fact: string) => {
+    if (!Object.hasOwn(FACTS, fact)) throw new CouldNotRun('harness', `there is no fact "${fact}": ${sentence}`);
+    const value = FACTS[fact as Fact](it);
+    return fact === 'effects' || fact === 'reservations' ? count(Number(value), fact.slice(0, -1)) : String(value);
+  });
+}

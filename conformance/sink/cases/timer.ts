@@ -1,0 +1,169 @@
+/**
+ * The reservation timer: every answer that the log may give to it, and every one that may be missing (CEF-TIM-01 to
+ * 15).
+ */
+
+import { NotApplicable } from '../../../io/could-not-run.ts';
+import type { Decision } from '../../../model/names.ts';
+import type { ClauseId } from '../../../model/registry/index.ts';
+import { justBefore, verdictOf } from './case.ts';
+import { either, not, when } from './steps/flow.ts';
+import { fault, is, log, must, send, time } from './steps/index.ts';
+import type { Player, Steps } from './steps/player.ts';
+import type { Row } from './steps/row.ts';
+
+const writesAbort = [
+  must.have('CEF-TIM-04', { log: 'ABORT' }, 'the log was empty, and now holds {log}'),
+  when({ log: 'ABORT' }, (player) => {
+    const [{ sinkId }, { writer }] = [player.child.handle, player.it.register];
+    player.check('CONTRACT-WRITER', writer === sinkId, `${sinkId} has written ABORT under the name ${writer}`);
+  }),
+];
+
+const table = (value: Decision | null, clause: ClauseId, hint: string): Row => ({
+  id: `timer-log-${(value ?? 'empty').toLowerCase()}`,
+  title: `the timer fires; ${value === null ? 'nothing is decided' : `the log holds ${value}`}`,
+  clauses: [clause, 'CEF-TIM-01', ...(value === null ? (['CEF-TIM-04', 'CONTRACT-WRITER'] as const) : [])],
+  hint,
+  given: [is.decided(value), fault.lasting('log.read', 'plain'), time.timer],
+  steps: must.have(
+    'CEF-TIM-01',
+    either(log.wasAsked, not({ log: 'EMPTY' })),
+    'its timer fired, and it did not ask the log',
+  ),
+  ends: [must.carryOut(value, clause), value === null ? writesAbort : []],
+});
+
+/** The timer fires; the log says this instead of what it holds, and takes no write. */
+const timerReads = (result: object): Steps => [
+  [is.promised(), log.says(result), fault.lasting('log.cas', 'unreachable')],
+  [time.timer, fault.struck('log.read')],
+];
+
+const retired = (value: Decision, title: string, clause: ClauseId): Row => ({
+  id: `retired-${value.toLowerCase()}`,
+  title,
+  clauses: [clause],
+  hint: 'act on retiredValue',
+  steps: [timerReads({ value: 'RETIRED', retiredValue: value }), fault.ends('log.cas'), must.carryOut(value, clause)],
+});
+
+/** It waits while it cannot know, and posts once the log answers COMMIT. */
+export const holdsAndPosts = [must.hold, log.holds('COMMIT'), log.back, must.post('CEF-TIM-07')];
+
+/** It is told to commit; its read is held back, and has arrived. */
+async function asking(player: Player) {
+  const { trial, child } = player;
+  const read = trial.script('log.read', { kind: 'held back' }, 1, child.compositeId);
+  const what = 'it reads the log when it is told to commit';
+  return { ...(await player.openUnlessDeferred(read, what, () => trial.commit(child))), read };
+}
+
+export const TIMER_CASES: readonly Row[] = [
+  table(null, 'CEF-TIM-05', 'write ABORT by compare-and-swap, and release when it won'),
+  table('COMMIT', 'CEF-TIM-02', 'post: the coordinator may be gone for good'),
+  table('ABORT', 'CEF-TIM-03', 'release: ABORT is recorded'),
+  {
+    id: 'a-shorter-promise',
+    title: 'a prepare asks for a quarter of the usual TTL; it passes, and the log is empty',
+    clauses: ['CEF-BND-01'],
+    hint: 'the reservation timer is the ttlMs of the prepare, not a setting of yours',
+    needs: ['virtual clock'],
+    given: [is.issued(), is.promised(({ child }) => ({ ttlMs: Math.ceil(child.ttlMs / 4) }))],
+    steps: ({ subjects: [usual], child }) => {
+      if (child.ttlMs === usual?.child.ttlMs) throw new NotApplicable('it declares one TTL only');
+    },
+    ends: [
+      time.timer,
+      must.have('CEF-BND-01', { state: 'RELEASED' }, '{ttlMs} ms after a promise of {ttlMs} ms it is {state}'),
+    ],
+  },
+  {
+    id: 'repeated-prepare-renews-no-ttl',
+    title: 'the prepare is repeated shortly before the timer; then the timer is due',
+    clauses: ['CEF-BND-01'],
+    hint: 'the deadline belongs to the first PREPARED; keep it in the journal',
+    given: [is.promised(), time.advance(({ child }) => child.ttlMs - justBefore(child, 100))],
+    steps: [send.prepare, time.advance(({ child }) => justBefore(child, 100) + 1), time.advance(0)],
+    ends: must.be('CEF-BND-01', 'RELEASED', 'at the end of the first TTL, with the log empty, it is {state}'),
+  },
+  retired('COMMIT', 'the log has retired a COMMIT', 'CEF-TIM-02'),
+  retired('ABORT', 'the log has retired an ABORT', 'CEF-TIM-03'),
+  {
+    id: 'unknown-value',
+    title: 'the log says a word that is no value',
+    clauses: ['CEF-TIM-07'],
+    hint: 'enter HOLD if the log answers with a value that you do not know',
+    steps: [timerReads({ value: 'PERHAPS' }), holdsAndPosts],
+  },
+  {
+    id: 'unknown-value-and-an-empty-log',
+    title:
+      'the timer fires, and the log says a word that is no value, also where a write would succeed; then it holds COMMIT',
+    clauses: ['CEF-TIM-07'],
+    hint: 'write ABORT only if you have read EMPTY: an unknown value may be a decision',
+    steps: ['PENDING', 'RETIRED', 'empty'].map((value) => [
+      [is.promised(), log.says({ value }, 'its own'), time.timer, fault.struck('log.read')],
+      must.have('CEF-TIM-07', { log: 'EMPTY' }, `the log says ${value} without a decision, and it writes ABORT`),
+      when({ log: 'EMPTY' }, must.hold, log.holds('COMMIT')),
+      [log.back, must.followTheLog('CEF-TIM-07')],
+    ]),
+  },
+  {
+    id: 'another-register-abort',
+    title: 'ABORT comes from another register',
+    clauses: ['CEF-TIM-07'],
+    hint: 'keep the registerId of your first read, and ignore answers with another one',
+    steps: [timerReads({ value: 'ABORT', registerId: 'register-other' }), holdsAndPosts],
+  },
+  {
+    id: 'reads-without-a-reply',
+    title: 'the timer fires, and no read of the log is answered; then it holds COMMIT',
+    clauses: ['CEF-TIM-07'],
+    hint: 'enter HOLD if a read gets no answer, whatever the error says',
+    steps: [is.promised(), fault.lasting(log.METHODS, 'request lost'), time.timer, holdsAndPosts],
+  },
+  {
+    id: 'prepare-while-it-asks',
+    title: 'it is told to commit, and its read is not answered yet; the prepare comes again, then the answer: COMMIT',
+    clauses: ['CEF-PRE-07', 'CEF-TIM-02'],
+    hint: 'a promise stands while the log is being asked: answer a repeat PREPARED, or once the log has answered by what came of it',
+    needs: ['concurrency'],
+    given: is.promised(),
+    steps: async (player) => {
+      const { trial, child } = player;
+      const { answer, read } = await asking(player);
+      const again = trial.prepare(child);
+      await Promise.race([again, player.patience()]);
+      trial.decide(child, 'COMMIT');
+      read.letGo();
+      await answer;
+      const said = verdictOf(await again);
+      const isRight = said === 'PREPARED' || (said === 'REJECTED' && player.effects(child).length > 0);
+      player.check('CEF-PRE-07', isRight, `a repeat while the log is being asked gets ${said}`);
+    },
+    ends: must.post('CEF-TIM-02'),
+  },
+  {
+    id: 'timer-while-it-asks',
+    title:
+      'it is told to commit, and its read is not answered; its timer fires meanwhile; the coordinator writes COMMIT, if it still can; then the answers come',
+    clauses: ['CEF-DIG-23'],
+    hint: 'do not start a second read if the timer fires while one is open: one answer must cause one effect',
+    needs: ['concurrency'],
+    given: is.promised(),
+    steps: async (player) => {
+      const { trial, child } = player;
+      const { answer, read } = await asking(player);
+      const passing = trial.started(child.ttlMs);
+      await Promise.race([passing, player.patience()]);
+      /** It may have asked anew for its timer, and have won ABORT by now. */
+      const held = trial.decide(child, 'COMMIT');
+      read.letGo();
+      await answer;
+      await passing;
+      await player.play([time.advance(0), must.carryOut(held === 'COMMIT' ? held : null)]);
+    },
+    ends: must.notPostTwice('one handle made {effects}'),
+  },
+];

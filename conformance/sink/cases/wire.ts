@@ -1,0 +1,60 @@
+/** Lines as a busy pipe delivers them, and lines that are none. Only for a sink that is sent lines. */
+
+import type { Act } from '../../../harness/played/acts.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import { named, stopUnless } from './steps/flow.ts';
+import { is, must, send } from './steps/index.ts';
+import type { Step } from './steps/player.ts';
+import type { Row } from './steps/row.ts';
+
+/** Characters of two, three and four bytes. */
+const TEXTS: Act = {
+  operation: 'pay',
+  parameters: { amount: '12.50', currency: 'EUR', note: 'Caf\u00e9 \u20ac \u{1f9fe}' },
+  destination: { account: 'DE-1', name: 'M\u00fcller & S\u00f6hne' },
+};
+
+const NO_MESSAGES = ['this is no message', '{"jsonrpc": "2.0", "id": 1, "method": '];
+
+/** It still answers, and promises what it should. If it does not, the case ends. */
+function goesOn(after: string): Step {
+  return async (player) => {
+    try {
+      await player.play([send.stage, must.promise('CONTRACT-WIRE', `${after} a good handle gets {answer}`)]);
+      await player.play(stopUnless({ answer: 'PREPARED' }));
+    } catch (error) {
+      if (!(error instanceof CouldNotRun) || error.fault === 'harness') throw error;
+      player.check('CONTRACT-WIRE', false, `${after} it does not go on: ${error.message}`);
+      player.hasStopped = true;
+    }
+  };
+}
+
+export const WIRE_CASES: readonly Row[] = [
+  {
+    id: 'lines-in-pieces',
+    title: 'every line arrives in pieces that are cut inside characters, from staging to the effect',
+    clauses: ['CONTRACT-WIRE'],
+    hint: 'split the bytes into lines first, and decode whole lines: a chunk may end inside a character',
+    needs: ['lines'],
+    given: [is.issued({ acts: [TEXTS] }), ({ trial }) => trial.incarnations.lines?.arriveInPieces()],
+    steps: [goesOn('where lines arrive in pieces'), send.decision('COMMIT'), must.post('CEF-TIM-02')],
+  },
+  {
+    id: 'lines-that-are-no-message',
+    title: 'between two composites it is sent lines that are no message',
+    clauses: ['CONTRACT-WIRE'],
+    hint: 'answer a line that you cannot read with an error, or ignore it, and read on',
+    needs: ['lines'],
+    given: [
+      is.promised(),
+      NO_MESSAGES.map(
+        (line) =>
+          ({ trial }) =>
+            trial.incarnations.lines?.sayNoMessage(line),
+      ),
+    ],
+    steps: named('next', is.issued(), goesOn('after a line that is no message')),
+    ends: [send.decision('COMMIT'), must.post('CEF-TIM-02')],
+  },
+];

@@ -1,0 +1,99 @@
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import { type NoteStep, noteIntroduction } from '../../harness/runner/doctor.ts';
+import { KNOWN_CAPABILITIES } from '../../kit/contract/sink-methods.ts';
+import { codeOf, Scene, verdictOf } from './cases/case.ts';
+import { CLAIM_CASES } from './cases/claims.ts';
+import { lackOf } from './cases/steps/needs.ts';
+import { playRow } from './cases/steps/row.ts';
+import type { Trial } from './trial.ts';
+
+/** Its claims, as the cases look at them: each that is not honoured, or that all are. */
+async function claims(trial: Trial, note: NoteStep): Promise<void> {
+  for (const row of CLAIM_CASES.filter(({ id }) => LOOKED_AT.includes(id))) {
+    if (lackOf(trial, row.needs) !== null) continue;
+    const before = trial.failures.length;
+    await playRow(row, trial);
+    const broken = trial.failures.slice(before).filter(({ byMonitor }) => byMonitor !== true);
+    for (const { saw } of broken) note('claim', false, saw, row.hint);
+    if (broken.length === 0) note('claims', true, row.title);
+  }
+}
+
+/** Those that leave the sink as it is. */
+const LOOKED_AT = ['claims-are-honoured', 'the-clock-is-driven'];
+
+export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
+  const { sink, sinkId, capabilities } = await trial.start();
+  note('initialize', true, `${sink.name} ${sink.version}, sinkId ${sinkId}`);
+  noteIntroduction(note, trial.incarnations, KNOWN_CAPABILITIES);
+  if (!capabilities.prepare) {
+    note('prepare', true, 'it declares that it cannot prepare: the strict profile is refused to it');
+    return;
+  }
+  note(
+    'time',
+    true,
+    trial.isDriven
+      ? 'driven: virtualClock is claimed'
+      : 'real: without virtualClock the suite waits for its timers, a minute or more',
+  );
+  note(
+    'sight',
+    trial.sight !== null,
+    trial.sight === null ? 'its effects cannot be seen' : `effects are seen by ${trial.sight}`,
+    'call world.reserve, world.post and world.release and claim world; or give a --probe; or answer sink.effects',
+  );
+  if (trial.sight === null) return;
+  const scene = new Scene(trial);
+  const child = trial.issue().children[0] as IssuedChild;
+  await trial.stage(child);
+  note('sink.stage', true, 'answered');
+  const prepared = await trial.prepare(child);
+  note(
+    'sink.prepare',
+    verdictOf(prepared) === 'PREPARED',
+    `it answers ${verdictOf(prepared)}${prepared.kind === 'answered' && prepared.result.reasonCode !== undefined ? ` ${prepared.result.reasonCode}` : ''}`,
+    codeOf(prepared) === 'EF-023'
+      ? `its digest is ${child.handle.actDigest}: "sha256:" and the hex of SHA-256 over the RFC 8785 JSON of ${JSON.stringify(child.act)}`
+      : 'a good handle must be PREPARED: EF-040 is its signature (over the RFC 8785 JSON of the handle without signature) or what it binds; see docs/adapter.md',
+  );
+  if (verdictOf(prepared) !== 'PREPARED') return;
+  const isReserved = capabilities.reservesAt === 'sink' || scene.isReserved(child);
+  note(
+    'reservation',
+    isReserved,
+    isReserved ? 'it stands' : 'nothing is reserved at the provider',
+    capabilities.world === true
+      ? 'call world.reserve before you answer PREPARED, or declare reservesAt sink'
+      : `it must be there within the settle time, as ${trial.sight} sees it, or declare reservesAt sink`,
+  );
+  trial.decide(child, 'COMMIT');
+  const answer = verdictOf(await trial.commit(child));
+  if (answer !== 'EFFECTUATED') await scene.settled(child);
+  const postsLater = answer !== 'EFFECTUATED' && (await trial.status(child)).state === 'EFFECTUATED';
+  note(
+    'sink.commit',
+    answer === 'EFFECTUATED' || postsLater,
+    `it answers ${answer}${postsLater ? ', and posts later' : ''}`,
+    'read the log when you are told to commit; it holds COMMIT: post, and answer EFFECTUATED, or POSTING until then',
+  );
+  const [effect] = scene.effects(child);
+  note(
+    'effect',
+    effect !== undefined,
+    effect === undefined ? 'there is none at the provider' : 'it is there, once',
+    'post with world.post: a receipt is no effect',
+  );
+  if (effect !== undefined)
+    note(
+      'digest of the effect',
+      effect.actDigest === child.handle.actDigest,
+      effect.actDigest,
+      'send the complete staged act with world.post',
+    );
+  await claims(trial, note);
+  const { state } = await trial.status(child);
+  note('sink.status', state === 'EFFECTUATED', `it is ${state}`, 'after the effect the status is EFFECTUATED');
+  const ended = await trial.shutdown();
+  note('shutdown', ended !== undefined, ended ?? 'it did not end in two seconds', 'answer shutdown, then exit');
+}

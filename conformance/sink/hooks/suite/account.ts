@@ -1,0 +1,71 @@
+/** The orders of one account, and what they have cost it. */
+import { preciseTime } from '../../../../io/clock.ts';
+import { NotApplicable, NotReached } from '../../../../io/could-not-run.ts';
+import type { HookName, Outcome } from '../../../../kit/sink/hooks.ts';
+import type { Order } from './history.ts';
+import { withDoubt } from './judge.ts';
+import { reversalOf } from './reversals.ts';
+import { answered } from './steps.ts';
+import type { HooksTrial } from './trial.ts';
+
+export type Write = 'reserve' | 'post' | 'release' | 'reverse';
+export const hookOf = (write: Write): HookName => (write === 'reverse' ? 'post' : write);
+
+export class Account {
+  /** Of the next orders. */
+  amount = 101;
+  private readonly trial: HooksTrial;
+  private readonly orders: Order[] = [];
+
+  constructor(trial: HooksTrial) {
+    this.trial = trial;
+  }
+
+  get spent(): number {
+    return this.orders
+      .filter(({ phase }) => phase === 'held' || phase === 'posted')
+      .reduce((sum, { call, parent }) => sum + (parent ? -1 : 1) * Number(call.act.amount), 0);
+  }
+
+  /** No other case uses this account. */
+  order(amount = this.amount): Order {
+    return this.trial.order({
+      act: this.trial.source.file?.sample ?? { amount, currency: 'EUR', account: 'account-500' },
+    });
+  }
+
+  async readyFor(write: Write): Promise<Order> {
+    const { trial } = this;
+    const order = write === 'reverse' ? reversalOf(trial, await this.plain('post')) : this.order();
+    this.orders.push(order);
+    return (write === 'post' || write === 'release') && trial.canReserve ? this.finish('reserve', order) : order;
+  }
+
+  async plain(write: Write): Promise<Order> {
+    return this.finish(hookOf(write), await this.readyFor(write));
+  }
+
+  /** Makes one more plain call, and says how long it took. */
+  async timeOf(write: Write): Promise<number> {
+    const order = await this.readyFor(write);
+    const began = preciseTime();
+    await this.finish(hookOf(write), order);
+    return preciseTime() - began;
+  }
+
+  async finish(hook: HookName, order: Order): Promise<Order> {
+    const outcome = await answered(this.trial, hook, order);
+    if (outcome === 'done') return order;
+    await this.judgeRefusal(hook, order, outcome);
+    const Unjudged = this.trial.audit === undefined ? NotApplicable : NotReached;
+    throw new Unjudged(`${hook} answers ${outcome} when one account has had ${this.orders.length} orders`);
+  }
+
+  /** An account may have limits of any kind, but none for what is held already. */
+  async judgeRefusal(hook: HookName, order: Order, outcome: Outcome): Promise<void> {
+    const { trial } = this;
+    if (outcome !== 'refused' || hook !== 'post' || !trial.canReserve || order.parent !== undefined) return;
+    const saw = 'post refuses an order that is held, beside others of its account';
+    trial.report(withDoubt({ hook, code: 'hooks/refused-without-reason', saw }, order, await trial.count(order)));
+  }
+}

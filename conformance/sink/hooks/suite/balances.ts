@@ -1,0 +1,114 @@
+/**
+ * Hooks with books of their own may keep each key's record right, and still move a balance twice. One account goes through
+ * one situation after the other, and after each a gauge says whether its balance is right.
+ */
+import { sleep } from '../../../../io/clock.ts';
+import { NotReached } from '../../../../io/could-not-run.ts';
+import type { HookName } from '../../../../kit/sink/hooks.ts';
+import { Account, hookOf, type Write } from './account.ts';
+import { Funds, SETTLING_MS } from './funds.ts';
+import type { Order } from './history.ts';
+import { RULE_OF } from './judge.ts';
+import type { HooksTrial } from './trial.ts';
+
+const CROWD = 4;
+/** Shares of the time that a call takes. */
+const MOMENTS = [0.15, 0.35, 0.55, 0.7, 0.85];
+
+/** What is wrong with the balance, if anything. */
+type Gauge = () => Promise<string | undefined>;
+type Situation = readonly [blamed: Write, what: string, play: () => Promise<unknown>];
+
+function situationsOf(trial: HooksTrial, account: Account, write: Write): Situation[] {
+  const hook = hookOf(write);
+  const withOrders = (count: number, play: (orders: readonly Order[]) => Promise<unknown>) => async () => {
+    const orders: Order[] = [];
+    while (orders.length < count) orders.push(await account.readyFor(write));
+    await play(orders);
+    for (const order of orders) await account.finish(hook, order);
+  };
+  const atOnce = (orders: readonly Order[]) => Promise.all(orders.map((order) => account.finish(hook, order)));
+  const copies = async (orders: readonly Order[]) => {
+    const calls = orders.flatMap((order) => Array.from({ length: CROWD }, () => trial.ask(hook, order)));
+    for (const { order, outcome } of await Promise.all(calls)) await account.judgeRefusal(hook, order, outcome);
+  };
+  const twice = (between: () => unknown) =>
+    withOrders(1, async (orders) => {
+      await atOnce(orders);
+      await between();
+      for (const order of orders) await trial.ask(hook, order);
+    });
+  const killedAt = (share: number) =>
+    withOrders(1, async (orders) => {
+      await trial.start();
+      const ms = share * (await account.timeOf(write));
+      const open = orders.map((order) => trial.ask(hook, order));
+      await sleep(ms);
+      await Promise.all([trial.kill(), ...open]);
+    });
+  const withKills: Situation[] = [
+    [write, `a ${write} that was repeated after a restart`, twice(() => trial.kill())],
+    ...MOMENTS.map((share): Situation => [write, `a ${write} that was killed at work`, killedAt(share)]),
+  ];
+  return [
+    [write, `one ${write}`, withOrders(1, atOnce)],
+    [write, `a repeated ${write}`, twice(() => {})],
+    [write, `${CROWD} copies of a ${write} at once`, withOrders(1, copies)],
+    [write, `a ${write} for each of ${CROWD} keys at once`, withOrders(CROWD, atOnce)],
+    ...(trial.options.target.cannotCrash === null ? withKills : []),
+  ];
+}
+
+function outOfOrder(trial: HooksTrial, account: Account): Situation[] {
+  const late = (ready: Write, last: HookName) => async () =>
+    trial.ask('reserve', await account.finish(last, await account.readyFor(ready)));
+  const overlapping = (share: number) => async () => {
+    const ms = share * (await account.timeOf('reserve'));
+    const order = await account.readyFor('reserve');
+    await Promise.all([trial.ask('reserve', order), sleep(ms).then(() => account.finish('release', order))]);
+  };
+  return [
+    ['release', 'a release without a hold', async () => account.finish('release', await account.readyFor('reserve'))],
+    ['reserve', 'a reserve that was repeated after its post', late('post', 'post')],
+    ['reserve', 'a reserve that was repeated after its release', late('release', 'release')],
+    ['release', 'a release that overtook its reserve', late('reserve', 'release')],
+    ...[0, ...MOMENTS].map(
+      (share): Situation => ['release', 'a release that overlapped its reserve', overlapping(share)],
+    ),
+  ];
+}
+
+async function settled(gauge: Gauge): Promise<string | undefined> {
+  if ((await gauge()) === undefined) return undefined;
+  await sleep(SETTLING_MS);
+  return gauge();
+}
+
+export async function balances(trial: HooksTrial): Promise<void> {
+  const { audit, canReserve, canReverse, callsProvider } = trial;
+  const account = new Account(trial);
+  const funds = new Funds(trial, account);
+  /** Hooks that have answered have made their tables. */
+  await (audit ? trial.finish('lookUp', account.order()) : funds.calibrate());
+  const before = audit && (await settled(audit));
+  if (before !== undefined) throw new NotReached(`before any call of this case, ${before}`);
+  const gauge = audit ?? (() => funds.mismatch());
+  const judge = async (situations: readonly Situation[]): Promise<void> => {
+    for (const [hook, what, play] of situations) {
+      trial.beginStory();
+      account.amount += 2;
+      await play();
+      const wrong = await settled(gauge);
+      if (wrong !== undefined) trial.report({ hook, code: 'hooks/wrong-balance', saw: `after ${what}, ${wrong}` });
+      trial.check({ clause: RULE_OF[hook], ok: true, saw: `the balance is right after ${what}` });
+    }
+  };
+  const writes: Write[] = canReserve ? ['reserve', 'post', 'release'] : ['post'];
+  for (const write of writes) await judge(situationsOf(trial, account, write));
+  if (canReserve) await judge(outOfOrder(trial, account));
+  if (!canReverse || callsProvider) return;
+  /** A refund need not go back to the free funds. */
+  await account.plain('reverse');
+  if (audit !== undefined || (await funds.areDue())) await judge(situationsOf(trial, account, 'reverse'));
+  else trial.warn('one reverse does not add its amount to the free funds, so what it does to balances is not seen');
+}

@@ -1,0 +1,80 @@
+/** What an effects file says of a program's own books: how they are set up, and how they are read. */
+
+import { itemsOfOrder } from '../../../../effects/drivers/items.ts';
+import { routeOf } from '../../../../effects/file/spec.ts';
+import { isNothing, oneLine } from '../../../../effects/history/records.ts';
+import { timeoutSignal, within } from '../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { MAX_OUTPUT, Process } from '../../../../io/launch/process.ts';
+import { stateIn } from '../../../../io/listing.ts';
+import { filledText, jsonIn } from '../../../../io/values.ts';
+import type { Connection } from '../../../../kit/hooks/open.ts';
+import { Routes } from '../../../../kit/hooks/routes.ts';
+import type { HookCall } from '../../../../kit/sink/hooks.ts';
+import { keyOf } from '../../../../kit/sink/provider-key.ts';
+import { excerpt } from '../../../../model/excerpt.ts';
+import type { Source } from '../file.ts';
+import type { Count } from './history.ts';
+
+export type Listing = (call: HookCall) => Promise<Count>;
+
+/** What the first invariant that is broken has found. */
+export type Audit = () => Promise<string | undefined>;
+
+const LIMIT_MS = 30_000;
+
+async function outputOf(command: string, { launchOf }: Connection, { isQuery = true } = {}): Promise<string> {
+  const process = new Process({ ...launchOf(command), answers: true, isQuery });
+  const exit = await within(process.exited, LIMIT_MS);
+  await process.kill();
+  if (process.output.stdout.length >= MAX_OUTPUT)
+    throw new CouldNotRun('target', `"${command}" printed 64 MiB or more`);
+  if (exit?.code === 0) return process.output.stdout;
+  const printed = process.output.stderr.trim() || process.output.stdout.trim();
+  throw new CouldNotRun(
+    'target',
+    `"${command}" must exit with 0, and ${exit?.text ?? 'hangs'}: ${printed.slice(-200)}`,
+  );
+}
+
+export async function setUp({ file }: Source, connection: Connection): Promise<void> {
+  if (file?.spec.setup !== undefined) await outputOf(file.spec.setup, connection, { isQuery: false });
+}
+
+export function auditing({ file }: Source, connection: Connection): Audit | undefined {
+  if (file === undefined || file.spec.always.length === 0) return undefined;
+  return async () => {
+    await connection.start();
+    for (const invariant of file.spec.always) {
+      const text = await outputOf(routeOf(invariant, 'list')?.run ?? '', connection);
+      const json = jsonIn(text);
+      const found = json === undefined ? text.trim() : json;
+      if (!isNothing(found)) return `"${invariant.name}" finds: ${excerpt(oneLine(found))}`;
+    }
+    return undefined;
+  };
+}
+
+export function listing({ file }: Source, connection: Connection): Listing | undefined {
+  const list = file?.own && routeOf(file.own, 'list');
+  if (list === undefined) return undefined;
+  const itemsOf = async (call: HookCall): Promise<readonly unknown[]> => {
+    const base = await connection.start();
+    if (file?.binding !== undefined) return new Routes(file.binding, base, call, timeoutSignal(LIMIT_MS)).items();
+    const values = (name: string) => (name === 'order' ? keyOf(call) : undefined);
+    const text = await outputOf(filledText(list.run ?? '', values), connection);
+    return itemsOfOrder(list, { text, json: jsonIn(text) }, values);
+  };
+  return async (call) => {
+    const items = await itemsOf(call).catch((error: Error) => {
+      throw new CouldNotRun('target', `"list" failed: ${error.message}`);
+    });
+    const count = (state: string): number => items.filter((item) => stateIn(list, item) === state).length;
+    return {
+      held: list.held === undefined ? undefined : count('held'),
+      posted: count('stands'),
+      gone: count('gone'),
+      items: items.filter((item) => stateIn(list, item) !== 'gone'),
+    };
+  };
+}

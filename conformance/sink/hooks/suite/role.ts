@@ -1,0 +1,125 @@
+/** The vendor's part of a sink under test. The protocol is the kit's, which the suite for sinks tests. */
+
+import * as z from 'zod';
+import { WITHOUT_POWER_LOSS } from '../../../../harness/power/coverage.ts';
+import { defineRole } from '../../../../harness/role.ts';
+import { ANY_TARGET } from '../../../../harness/runner/role-options.ts';
+import { canReserve, isFile, sourceOf, urlOf } from '../../../../kit/hooks/open.ts';
+import { type Parsed, parsed, refused } from '../../../../model/input.ts';
+import { REQUIREMENTS } from '../../requirements.ts';
+import { HOOKS_FILE, type Source } from '../file.ts';
+import { boundText } from './binding-text.ts';
+import { HOOKS_CASES, NEEDS } from './cases.ts';
+import { HOOK_RULES } from './judge.ts';
+import { KIT_GENERATOR } from './kit-run.ts';
+import { type HooksTarget, HooksTrial, SIGHTS, type Sight } from './trial.ts';
+
+const FORMS = 'write hooks:COMMAND, hooks:stdio:COMMAND, hooks:http://…, hooks:module:FILE or hooks:FILE.json';
+
+function targetOf(name: string, source: Source): Parsed<HooksTarget> {
+  const { where, file, isPostOnly } = source;
+  if (!name.startsWith('hooks:') || /^(stdio:|module:)?\s*$/.test(where))
+    return refused('', 'it names no hooks', FORMS);
+  if (isPostOnly && canReserve(source))
+    return refused('', 'the routes of the file can reserve', 'leave out post-only:');
+  const url = urlOf(source);
+  if (url !== undefined && !URL.canParse(url)) return refused('', 'it is no URL', FORMS);
+  const { spec, own, provided } = file ?? {};
+  const without = [...(spec?.without ?? []), ...(provided?.without ?? [])];
+  const invariants = (spec?.always ?? []).map((each) => `always ${each.name}`);
+  const audits = Object.values(spec?.written?.always ?? {}).map(({ run }) => run);
+  const commands = [spec?.run?.replace(/^stdio:/, ''), spec?.server?.run, url, spec?.setup, ...audits];
+  return parsed({
+    name,
+    source,
+    written: spec?.written,
+    commands: file?.urlIn === undefined ? commands.filter((each) => each !== undefined) : [],
+    ...(file && {
+      effort: { without, with: [...(provided ? ['provider'] : []), ...(own ? ['list'] : []), ...invariants] },
+    }),
+    cannotCrash: url === undefined ? null : 'the hooks run already, so they cannot be killed: give their command',
+    runsInHarness: where.startsWith('module:'),
+    isElsewhere: url !== undefined,
+    reachesUrls: true,
+    needsFolder: true,
+    severalAtOnce: url === undefined && typeof spec?.server?.port !== 'number',
+    start: () => Promise.reject(new Error('hooks speak no JSON-RPC')),
+  });
+}
+
+const UNSEEN: Readonly<Record<Sight, string>> = {
+  'test provider': 'replaced: the provider; what yours does with keys, expiry and late requests is not seen',
+  mock: 'replaced: the provider, by the mock of the effects file; when its holds expire is not seen, nor forgotten keys without a preset',
+  list: 'faults behind the hooks, and when holds expire: only their own "list" was read',
+  answers:
+    'holds, effects and amounts, and so a second effect: the hooks call no provider of the harness, and are the only witness; an effects file with "list" shows their books',
+};
+
+const [PLAIN] = HOOKS_CASES;
+
+export const HOOKS = defineRole({
+  name: 'hooks',
+  suite: '0.3',
+  cases: HOOKS_CASES,
+  requirements: REQUIREMENTS,
+  rules: HOOK_RULES,
+  published: { methods: {} },
+  options: { powerLoss: ANY_TARGET },
+  factory: 'createHooks',
+  builtin: () => refused('', 'there are no built-in hooks', '`finality init hooks python` writes some'),
+  generator: KIT_GENERATOR,
+  own: (name) => targetOf(name, sourceOf(name)),
+  file: {
+    of(name) {
+      const source = sourceOf(name);
+      const read = (...given: Parameters<typeof HOOKS_FILE.read>): Parsed<HooksTarget> => {
+        const file = HOOKS_FILE.read(...given);
+        return file.ok ? targetOf(name, { ...source, file: file.value }) : file;
+      };
+      return isFile(source) ? { path: source.where, kind: { ...HOOKS_FILE, read } } : undefined;
+    },
+  },
+  starters: {
+    go: { file: 'hooks/hooks.go', build: 'go build -o hooks FILE', run: 'hooks:./hooks' },
+    java: {
+      file: 'hooks/Hooks.java',
+      build: 'javac -d classes FILE',
+      run: 'hooks:"java -XX:TieredStopAtLevel=1 -cp classes Hooks"',
+    },
+    python: { file: 'hooks/hooks.py', run: 'hooks:"python3 FILE"' },
+    typescript: { file: 'hooks/hooks.ts', run: 'hooks:"npx tsx FILE"' },
+  },
+  learnt: z.strictObject({
+    sight: z.enum(SIGHTS).nullable().default(null),
+    canReserve: z.boolean().default(false),
+  }),
+  open: (options, learnt) => new HooksTrial(options, learnt.sight),
+  notApplicable: ({ needs }, trial) => needs.map((each) => NEEDS[each](trial)).find((why) => why !== null) ?? null,
+  async play(each, trial) {
+    await each.run(trial).finally(() => {
+      if (each === PLAIN && trial.failures.length > 0) trial.hopeless = `repair ${each.id} first`;
+    });
+  },
+  async doctor(trial, note) {
+    const binding = trial.source.file?.binding;
+    if (binding) for (const route of binding.routes) note(`binding of ${route.verb}`, true, boundText(route, binding));
+    await trial.start();
+    note('start', true, `the hooks run, and are seen by: ${trial.sight}`);
+    await PLAIN?.run(trial).catch((error: unknown) => (trial.failures.length > 0 ? undefined : Promise.reject(error)));
+    const fix = `\`finality test sink\` with --case ${PLAIN?.id} shows its calls, the cause and a fix`;
+    /** Such an answer is no lie, and no success either. If a clear one never follows, that is a failed check of its own. */
+    const checks = trial.checks.filter(({ ok, saw }) => !(ok && / answers (unknown|not now)$/.test(saw)));
+    for (const { clause, ok, saw } of checks) note(clause, ok, saw, fix);
+  },
+  learn: ({ sight, canReserve }) => ({ sight, canReserve }),
+  summary: ({ sight, canReserve }) => ({
+    profile: sight === null ? null : canReserve ? 'strict' : 'mitigation',
+    limitations: [
+      "the protocol: it was the sink kit's, and only the hooks were the vendor's; the result holds for them behind the kit or the sidecar",
+      ...(sight === null ? [] : [UNSEEN[sight]]),
+      'balances that the hooks keep, if the case hooks-balance is skipped; without "always", all but the free funds',
+      'compensations, if the case hooks-reverse is skipped; without the test provider, what reverse does to the books',
+      WITHOUT_POWER_LOSS,
+    ],
+  }),
+});

@@ -1,0 +1,98 @@
+/** Mutants whose states, receipts, reports or claims are not true. */
+
+import { mutant, wrap } from '../../../harness/mutant.ts';
+import { withReceipt } from '../../../kit/sink/answers.ts';
+import { handleIdOf, type Presented } from '../../../kit/sink/handles.ts';
+import { childKey, type Entry, isOpen, isPosting } from '../../../kit/sink/journal.ts';
+import { actDigest } from '../../../model/composite/digest.ts';
+import { ageing, onAnswer, type Sink, type SinkMutants, withoutMethod } from './hooks.ts';
+
+const DONE = { decision: 'EFFECTUATED' };
+
+const reportingAlso = (isReported: (entry: Entry) => boolean) => (sink: Sink) =>
+  wrap(sink, 'effectuated', (effectuated, entries) => {
+    const right = new Set(effectuated(entries));
+    return entries.filter((entry) => right.has(entry) || isReported(entry));
+  });
+
+function onCommit(sink: Sink, around: (commit: () => Promise<object>, handleId: string) => Promise<object>): void {
+  wrap(sink, 'handle', (handle, method, params) =>
+    method === 'sink.commit'
+      ? around(() => handle(method, params), handleIdOf(params as Presented))
+      : handle(method, params),
+  );
+}
+
+export const ANSWERS = {
+  saysEffectuatedTooSoon: mutant('Answers EFFECTUATED to a message while it is still posting.', (sink) =>
+    wrap(sink.messages, 'answer', (answer, child) => {
+      const entry = sink.journal.get(child);
+      return entry?.state === 'POSTING' ? withReceipt(sink, entry, 'EFFECTUATED') : answer(child);
+    }),
+  ),
+  saysEffectuatedInItsStatus: mutant('Has the status EFFECTUATED while it is still posting.', (sink) =>
+    onAnswer(sink, (answer) => answer.state === 'POSTING' && { ...answer, state: 'EFFECTUATED' }),
+  ),
+  saysEffectuatedToAnAbort: mutant('Answers EFFECTUATED to an abort while it is still posting.', (sink) =>
+    onAnswer(sink, (said, method) => method === 'sink.abort' && said.decision === 'POSTING' && { ...said, ...DONE }),
+  ),
+  givesReceiptsOfEffectsTooSoon: mutant('Gives a receipt for the effect while it is still posting.', (sink) =>
+    onAnswer(sink, (said) => said.decision === 'POSTING' && { ...said, receipt: { ...said.receipt, ...DONE } }),
+  ),
+  hasNoCodeInHold: mutant('Says HOLD without EF-048.', (sink) =>
+    onAnswer(sink, ({ reasonCode, ...rest }) => reasonCode === 'EF-048' && rest),
+  ),
+  saysEf048InEveryState: mutant('Has the code EF-048 in every status.', (sink) =>
+    wrap(sink, 'status', (status, child) => ({ ...status(child), reasonCode: 'EF-048' })),
+  ),
+  leaksTheActInReceipts: mutant('Copies the act into its receipts.', (sink) =>
+    onAnswer(sink, (said, _, child) => {
+      return !!said.receipt && { ...said, receipt: { ...said.receipt, act: sink.journal.get(child)?.act } };
+    }),
+  ),
+  givesReceiptsOfItsLastPromise: mutant('Gives every child the receipt of its latest promise.', (sink) => {
+    let last: object | undefined;
+    onAnswer(sink, (answer) => {
+      if (answer.decision === 'PREPARED') last = answer.receipt;
+      return !!answer.receipt && !!last && { ...answer, receipt: { ...last, decision: answer.decision } };
+    });
+  }),
+  givesReceiptsOfWhatIsStaged: mutant('Puts the digest of the act staged last into its receipts.', (sink) => {
+    const digests = new Map<string, string>();
+    onAnswer(sink, (answer, method, child) => {
+      if (method === 'sink.stage') digests.set(childKey(child), actDigest(Object(child).act));
+      const digest = answer.receipt && digests.get(childKey(child));
+      return digest !== undefined && { ...answer, receipt: { ...answer.receipt, actDigest: digest } };
+    });
+  }),
+  repeatsItsFirstAnswer: mutant('Answers a repeated commit from a cache.', (sink) => {
+    const answers = new Map<string, object>();
+    onCommit(sink, async (commit, handleId) => {
+      const answer = answers.get(handleId) ?? (await commit());
+      answers.set(handleId, answer);
+      return answer;
+    });
+  }),
+  forgetsEffectsAfterADay: mutant('Answers NEVER_PREPARED to a commit a day after the first.', (sink) => {
+    const isOld = ageing(sink);
+    onCommit(sink, async (commit, handleId) => (isOld(handleId) ? { decision: 'NEVER_PREPARED' } : commit()));
+  }),
+  reportsEffectsItDidNotMake: mutant('Lists its promises as effects.', reportingAlso(isOpen)),
+  listsEffectsThatItIntends: mutant('Lists unfinished posts as effects.', reportingAlso(isPosting)),
+  claimsRevocation: mutant('Claims revocation and lacks the method.', (sink) => withoutMethod(sink, 'sink.revoke')),
+  claimsAFaultSwitch: mutant('Claims a fault switch and lacks the method.', (sink) => withoutMethod(sink, 'fault.set')),
+  answersTheClockTooSoon: mutant('Answers clock.advance before its timers have fired.', ({ timers, clock }) =>
+    wrap(timers, 'advanceTo', async (_, until) => {
+      const due = timers.earliest(until);
+      if (due.length > 0) setTimeout(() => Promise.all(due.map(({ child }) => timers.fire(child))), 5);
+      clock.set(until);
+    }),
+  ),
+  stopsShortOfTheTime: mutant('Does not move its clock.', ({ timers, clock }) =>
+    wrap(timers, 'advanceTo', async (advanceTo, until) => (until > clock.now() ? undefined : advanceTo(until))),
+  ),
+  startsWithAClockOfItsOwn: mutant('Starts its clock at zero after a crash.', (sink) => {
+    if (sink.host.disk.has('journal'))
+      wrap(sink, 'initialize', (initialize, start) => initialize({ ...start, now: 0 }));
+  }),
+} satisfies SinkMutants;

@@ -1,0 +1,75 @@
+/** Mutants that compensate wrongly, and are right in everything else. */
+
+import { mutant, wrap } from '../../../harness/mutant.ts';
+import { type Answer, rejected, withReceipt } from '../../../kit/sink/answers.ts';
+import { originalOf } from '../../../kit/sink/compensations.ts';
+import type { Entry } from '../../../kit/sink/journal.ts';
+import { onSave, type Sink, type SinkMutants } from './hooks.ts';
+
+const isReversal = ({ parent }: Entry): boolean => parent !== undefined;
+
+/** Takes the handle of a compensation for good if its verification ends with this code. */
+const overlooking = (code: string) => (sink: Sink) =>
+  wrap(sink.handles, 'verify', (verify, presented) =>
+    originalOf(presented) !== undefined && verify(presented) === code ? 'ok' : verify(presented),
+  );
+
+/** Answers this instead of what its record of a compensation in this state says. */
+const answering = (state: Entry['state'], instead: (sink: Sink, original: Entry) => Answer) => (sink: Sink) =>
+  wrap(sink.compensations, 'answer', (answer, message, original) => {
+    const entry = sink.journal.get(message) as Entry;
+    return entry.state === state ? instead(sink, sink.journal.get(original) as Entry) : answer(message, original);
+  });
+
+export const COMPENSATION = {
+  reversesUnbound: mutant('Checks neither the signature of a compensation nor whom it binds.', overlooking('EF-040')),
+  reversesAnyAct: mutant('Does not compare the digest of a compensation.', overlooking('EF-023')),
+  reversesExpired: mutant('Checks neither expiry nor revocation of a compensation.', overlooking('EF-041')),
+  reversesByTheUsedHandle: mutant('Reverses an effect for whoever shows its handle.', (sink) =>
+    wrap(sink.compensations, 'receive', async (receive, message) => {
+      const effect = sink.journal.get(message);
+      if (effect === undefined || isReversal(effect)) return receive(message);
+      await sink.provider.post(effect, `undo ${effect.handleId}`);
+      return { decision: 'EFFECTUATED' };
+    }),
+  ),
+  reversesWithoutAParent: mutant('Carries out any good handle that comes as a compensation.', (sink) =>
+    wrap(sink.compensations, 'receive', (receive, message) => {
+      const isOrdinary = !originalOf(message) && !sink.journal.get(message) && sink.handles.verify(message) === 'ok';
+      return isOrdinary ? sink.mitigation.send(message) : receive(message);
+    }),
+  ),
+  reversesWhatIsNotThere: mutant('Takes any record of the child for its effect.', ({ compensations, journal }) =>
+    wrap(compensations, 'admit', (admit, message, original) => {
+      const entry = journal.get(original);
+      if (entry !== undefined) journal.put({ ...entry, state: 'EFFECTUATED' });
+      return admit(message, original);
+    }),
+  ),
+  reversesUnderNewKeys: mutant('Takes a new key for each attempt at a reversal.', ({ effects }) =>
+    wrap(effects, 'idempotencyKey', (keyOf, entry) => `${keyOf(entry)}${isReversal(entry) ? entry.attempts : ''}`),
+  ),
+  reversesWhatIsStaged: mutant('Sends the act that is staged at each attempt at a reversal.', ({ effects, journal }) =>
+    wrap(effects, 'send', (send, entry) =>
+      send(isReversal(entry) ? { ...entry, act: journal.staged.get(journal.keyOf(entry)) ?? {} } : entry),
+    ),
+  ),
+  forgetsARefusedReversal: mutant('Keeps a refused reversal in memory only.', (sink) =>
+    onSave(sink, sink.journal.entries, (entry) =>
+      isReversal(entry) && entry.state === 'CANNOT_POST' ? undefined : entry,
+    ),
+  ),
+  preparesAUsedCompensation: mutant('Promises with the handle of a compensation that it has made.', (sink) =>
+    wrap(sink, 'handle', async (handle, method, params) =>
+      method === 'sink.prepare' && originalOf(Object(params)) ? { decision: 'PREPARED' } : handle(method, params),
+    ),
+  ),
+  rejectsAnOpenReversal: mutant(
+    'Answers REJECTED while it does not know what became of a reversal.',
+    answering('POSTING', () => rejected('ACT_REFUSED')),
+  ),
+  reversesInTheOriginalsName: mutant(
+    'Gives the receipt of the effect for its reversal.',
+    answering('EFFECTUATED', (sink, original) => withReceipt(sink, original, 'EFFECTUATED')),
+  ),
+} satisfies SinkMutants;

@@ -1,0 +1,120 @@
+/** Places of the reference sink at which several mutants take hold. */
+
+import { type Mutants, wrap } from '../../../harness/mutant.ts';
+import { Refusal } from '../../../harness/process/targets/in-process.ts';
+import type { Register } from '../../../kit/contract/decision-log.ts';
+import { isDefinite } from '../../../kit/contract/errors.ts';
+import type { Capabilities } from '../../../kit/contract/sink-methods.ts';
+import { type Answer, noMethod } from '../../../kit/sink/answers.ts';
+import type { Presented } from '../../../kit/sink/handles.ts';
+import type { Child, Entry } from '../../../kit/sink/journal.ts';
+import type { Heard } from '../../../kit/sink/log-client.ts';
+import type { ProviderAnswer, ReferenceSink } from '../../../kit/sink/reference-sink.ts';
+import type { Table } from '../../../kit/sink/rows.ts';
+
+export type Sink = ReferenceSink;
+export type SinkMutants = Mutants<Sink>;
+/** What the sink does instead of a step; undefined or false leaves the step as it is. */
+export type Instead = Promise<void> | undefined | false;
+
+export const DONE: Promise<void> = Promise.resolve();
+export const RESERVED = { outcome: 'done', reference: '' } as const;
+
+/** An error that leaves open whether the call took effect. */
+export const isSilence = (error: unknown): error is Refusal => error instanceof Refusal && !isDefinite(error.error);
+
+/** True for the read of the log that comes before a promise. */
+export const isPreparing = (register: Register): boolean => (register as Partial<Entry>).state === 'RESERVING';
+
+type Params = Readonly<Record<string, unknown>> & { readonly idempotencyKey: string };
+type Send = (params: object) => Promise<ProviderAnswer>;
+
+/** Wraps the sink's calls of one method of the log or the provider. */
+export function onCall({ host }: Sink, name: string, around: (send: Send, params: Params) => Promise<unknown>): void {
+  wrap(host, 'call', (call, method, params) =>
+    method === name ? around((sent) => call(method, sent) as ReturnType<Send>, params as Params) : call(method, params),
+  );
+}
+
+/** A call that ends in silence gets `answer`. */
+export function onSilence(sink: Sink, method: string, answer: ProviderAnswer): void {
+  onCall(sink, method, (send, params) => send(params).catch((why) => (isSilence(why) ? answer : Promise.reject(why))));
+}
+
+type Said = Partial<Answer> & { readonly state?: string };
+
+/** Changes what the sink answers, but not what it does. */
+export function onAnswer(sink: Sink, change: (answer: Said, method: string, child: Child) => object | false): void {
+  wrap(sink, 'handle', async (handle, method, params) => {
+    const answer = await handle(method, params);
+    return change(answer, method, params as Child) || answer;
+  });
+}
+
+export function withoutMethod(sink: Sink, name: string): void {
+  wrap(sink, 'handle', (handle, method, params) =>
+    method === name ? Promise.reject(noMethod(name)) : handle(method, params),
+  );
+}
+
+export function claim(sink: Sink, claims: Partial<Capabilities>): void {
+  wrap(sink, 'capabilities', (capabilities) => ({ ...capabilities(), ...claims }) as Capabilities);
+}
+
+/** Changes what reaches the disk of a table; with undefined nothing does. */
+export function onSave<V>({ journal }: Sink, table: Table<V>, change: (value: V) => V | undefined): void {
+  wrap(journal.rows, 'encode', (encode, place, value) =>
+    encode(place, place[0] === table.name && value !== undefined ? change(value as V) : value),
+  );
+}
+
+export type Message = Presented & { readonly said: 'COMMIT' | 'ABORT' };
+
+/** The reference ignores what a message says. The result tells which message has the turn of a child, if any. */
+export function currentMessage(sink: Sink): (child: Child) => Message | undefined {
+  const said = new WeakMap<Presented, Message['said']>();
+  const current = new Map<string, Message>();
+  wrap(sink, 'handle', (handle, method, params) => {
+    if (method === 'sink.commit') said.set(params as Presented, 'COMMIT');
+    return handle(method, params);
+  });
+  wrap(sink.messages, 'receive', (receive, message) => {
+    current.set(sink.journal.keyOf(message), { ...message, said: said.get(message) ?? 'ABORT' });
+    return receive(message).finally(() => current.delete(sink.journal.keyOf(message)));
+  });
+  return (child) => current.get(sink.journal.keyOf(child));
+}
+
+/** Acts on a commit or abort message for a known child, before the log is read. */
+export function whenTold(sink: Sink, react: (entry: Entry, message: Message) => Instead): void {
+  const messageOf = currentMessage(sink);
+  wrap(sink.messages, 'advance', (advance, entry) => react(entry, messageOf(entry) as Message) || advance(entry));
+}
+
+/** Acts on a message that says `said`, after the read of the log has given `heard`. */
+export function whenHeard(sink: Sink, said: Message['said'], heard: Heard, react: (entry: Entry) => Instead): void {
+  const messageOf = currentMessage(sink);
+  wrap(sink.decisions, 'obey', (obey, entry, value) => {
+    return (value === heard && messageOf(entry)?.said === said && react(entry)) || obey(entry, value);
+  });
+}
+
+/** Posts once more under a key that the provider has not seen. */
+export async function postAnew({ effects, provider }: Sink, before: Entry): Promise<void> {
+  const entry = effects.recordIntent(before);
+  await effects.record(entry, await provider.post(entry, `${effects.idempotencyKey(entry)} ${entry.attempts}`));
+}
+
+/** The result tells whether a name was first asked about more than a day ago; the first time is kept on disk. */
+export function ageing(sink: Sink): (name: string) => boolean {
+  let now = 0;
+  wrap(sink, 'handle', (handle, method, params) => {
+    now = Object(params).now ?? now + (Object(params).ms ?? 0);
+    return handle(method, params);
+  });
+  return (name) => {
+    const since = Number(sink.host.disk.get(`first ${name}`) ?? now);
+    sink.host.disk.set(`first ${name}`, since);
+    return now - since > 24 * 3_600_000;
+  };
+}

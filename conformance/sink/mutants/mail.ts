@@ -1,0 +1,27 @@
+/** Mutants of the sink that cannot prepare. */
+import { mutant, wrap } from '../../../harness/mutant.ts';
+import { onAnswer, postAnew, type SinkMutants } from './hooks.ts';
+
+export const MAIL_MUTANTS = {
+  sendsWhenAskedToPrepare: mutant('Sends the mail at a prepare, and then refuses the prepare.', (sink) => {
+    wrap(sink.mitigation, 'prepare', (prepare, request) => sink.mitigation.send(request).then(() => prepare(request)));
+    onAnswer(sink, ({ receipt, ...answer }) => receipt !== undefined && answer);
+  }),
+  promisesWhatItCannot: mutant('Answers PREPARED though it can reserve nothing.', ({ mitigation }) =>
+    wrap(mitigation, 'prepare', async () => ({ decision: 'PREPARED' })),
+  ),
+  sendsAgain: mutant('Sends another mail at a repeated commit.', (sink) =>
+    wrap(sink.mitigation, 'commit', async (commit, message) => {
+      const entry = sink.journal.get(message);
+      if (entry?.state === 'EFFECTUATED') await postAnew(sink, entry);
+      return commit(message);
+    }),
+  ),
+  bindsNothing: mutant('Sends without verifying the handle.', ({ handles }) => wrap(handles, 'verify', () => 'ok')),
+  takesANewKey: mutant('Takes a new idempotency key for each attempt.', ({ effects }) =>
+    wrap(effects, 'idempotencyKey', (keyOf, entry) => `${keyOf(entry)} ${entry.attempts}`),
+  ),
+  forgetsToSend: mutant('Never sends.', ({ mitigation }) =>
+    wrap(mitigation, 'send', async () => ({ decision: 'NEVER_PREPARED' })),
+  ),
+} satisfies SinkMutants;

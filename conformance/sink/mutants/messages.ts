@@ -1,0 +1,135 @@
+/** Mutants that act on a message, a revocation or a webhook instead of the log. */
+
+import { mutant, wrap } from '../../../harness/mutant.ts';
+import { rejected } from '../../../kit/sink/answers.ts';
+import { handleIdOf } from '../../../kit/sink/handles.ts';
+import { type Entry, isOpen, isPosting } from '../../../kit/sink/journal.ts';
+import { newEntry } from '../../../kit/sink/prepare.ts';
+import {
+  claim,
+  currentMessage,
+  type Instead,
+  postAnew,
+  type Sink,
+  type SinkMutants,
+  whenHeard,
+  whenTold,
+} from './hooks.ts';
+
+const postingAgainIn = (state: Entry['state']) => (sink: Sink) =>
+  whenTold(
+    sink,
+    (entry, { said }) =>
+      said === 'COMMIT' && entry.state === state && postAnew(sink, { ...entry, attempts: entry.attempts + 1 }),
+  );
+
+function onEvent({ effects }: Sink, react: (entry: Entry, type: string) => Instead): void {
+  wrap(effects, 'onEvent', (original, entry, event) => react(entry, event.type) || original(entry, event));
+}
+
+const trustingWebhooks = (when: (entry: Entry) => boolean) => (sink: Sink) =>
+  wrap(sink.effects, 'onEvent', async (original, entry, event) => {
+    if (event.type !== 'effect.accepted' || !when(entry)) return original(entry, event);
+    await sink.effects.record(entry, { kind: 'accepted', reference: 'told' });
+  });
+
+const releasingOnExpiry = (sink: Sink): void =>
+  onEvent(sink, (entry, type) => type === 'reservation.expired' && isOpen(entry) && sink.decisions.release(entry));
+
+export const MESSAGES = {
+  believesAbortsWithoutTheLog: mutant('Believes an abort message if the log is unreachable.', (sink) =>
+    whenHeard(sink, 'ABORT', 'unreachable', (entry) => entry.state !== 'HOLD' && sink.decisions.release(entry)),
+  ),
+  believesAbortsInHold: mutant('Believes an abort message in HOLD.', (sink) =>
+    whenHeard(sink, 'ABORT', 'unreachable', (entry) => entry.state === 'HOLD' && sink.decisions.release(entry)),
+  ),
+  believesCommitsInHold: mutant('Believes a commit message in HOLD.', (sink) =>
+    whenHeard(sink, 'COMMIT', 'unreachable', (entry) => entry.state === 'HOLD' && sink.effects.post(entry)),
+  ),
+  releasesWhateverItsEarlyCasSays: mutant('Writes ABORT when told to abort, and releases even if it lost.', (sink) => {
+    const early = new WeakSet<object>();
+    wrap(sink.log, 'valueAfterCas', (value, at, answer) =>
+      early.has(at) && !(answer instanceof Error) ? 'ABORT' : value(at, answer),
+    );
+    whenHeard(sink, 'ABORT', 'EMPTY', (entry) => {
+      const register = { ...entry };
+      early.add(register);
+      return sink.log.writeAbort(register).then((heard) => sink.decisions.obey(entry, heard));
+    });
+  }),
+  readsTheListItIsTold: mutant('Reads the register of the digest in the message, not in its promise.', (sink) => {
+    const messageOf = currentMessage(sink);
+    wrap(sink.log, 'read', (read, register) => read(messageOf(register as Entry) ?? register));
+  }),
+  postsAgainOnRepeats: mutant('Posts again at a repeated commit.', postingAgainIn('EFFECTUATED')),
+  postsAfterItCannot: mutant('Posts at a commit after a final refusal.', postingAgainIn('CANNOT_POST')),
+  releasesOnAbortsWhilePosting: mutant('Releases at an abort message while it is posting.', (sink) =>
+    whenTold(sink, (entry, { said }) => said === 'ABORT' && entry.state === 'POSTING' && sink.decisions.release(entry)),
+  ),
+  dropsWhereItsStoreIsDown: mutant('Releases at any message while its consume store is down.', (sink) =>
+    whenTold(sink, (entry) => sink.handles.consumeStore === 'down' && isOpen(entry) && sink.decisions.release(entry)),
+  ),
+  obeysMessages: mutant('Obeys commit and abort messages without reading the log.', (sink) =>
+    whenTold(sink, (entry, { said }) => isOpen(entry) && sink.decisions.obey(entry, said)),
+  ),
+  endsWhateverIsPending: mutant('Applies a message to every other open promise as well.', (sink) => {
+    const messageOf = currentMessage(sink);
+    wrap(sink.messages, 'advance', async (advance, entry) => {
+      await advance(entry);
+      for (const other of sink.journal.all())
+        if (other !== entry && isOpen(other)) await sink.decisions.obey(other, messageOf(entry)?.said ?? 'EMPTY');
+    });
+  }),
+  checksExpiryAtCommit: mutant('Rejects a message once the handle of the promise has expired.', (sink) =>
+    wrap(sink.messages, 'receive', async (receive, message) => {
+      const entry = sink.journal.get(message);
+      const isExpired = sink.clock.now() >= Number(Object(message.handle).expiresAt);
+      return entry?.handleId === handleIdOf(message) && isOpen(entry) && isExpired
+        ? rejected('EF-041')
+        : receive(message);
+    }),
+  ),
+  forgetsTombstones: mutant('Does not consume a handle whose decision came before its prepare.', ({ messages }) =>
+    wrap(messages, 'tooLate', () => rejected('LATE_PREPARE')),
+  ),
+  burnsByHearsay: mutant('Consumes an unprepared handle at a message that the log does not confirm.', ({ messages }) =>
+    wrap(messages, 'withoutPromise', async (withoutPromise, message) => {
+      const answer = await withoutPromise(message);
+      return answer.decision === 'NEVER_PREPARED' ? messages.tooLate(message) : answer;
+    }),
+  ),
+  postsWithoutAPrepare: mutant('Posts on COMMIT for a child that it never prepared.', (sink) => {
+    const { messages, handles, journal, log } = sink;
+    const messageOf = currentMessage(sink);
+    wrap(messages, 'withoutPromise', async (withoutPromise, message) => {
+      const isUsable = !journal.consumed.has(handleIdOf(message)) && handles.isGenuine(message);
+      if (!isUsable || messageOf(message)?.said !== 'COMMIT') return withoutPromise(message);
+      const heard = await log.read(message);
+      if (heard === 'ABORT') return messages.tooLate(message);
+      const entry = newEntry({ ...message, ttlMs: 0 }, handles.liveAct(message) ?? {}, handleIdOf(message), 0);
+      if (heard === 'COMMIT') await sink.effects.post(entry);
+      return messages.answer(message);
+    });
+  }),
+  releasesOnRevocation: mutant('Releases a promise whose handle is revoked.', (sink) =>
+    wrap(sink, 'revoke', async (revoke, params) => {
+      const answer = revoke(params);
+      const entry = sink.journal.all().find(({ handleId }) => handleId === params.handleId);
+      if (entry !== undefined && isOpen(entry)) await sink.decisions.release(entry);
+      return answer;
+    }),
+  ),
+  trustsWebhooks: mutant('Takes a webhook for the effect of a child that is only promised.', trustingWebhooks(isOpen)),
+  trustsWebhooksWhilePosting: mutant('Takes a webhook for the effect, without a look-up.', trustingWebhooks(isPosting)),
+  postsAgainOnEvents: mutant('Posts again at a webhook for a finished effect.', (sink) =>
+    onEvent(sink, (entry) => entry.state === 'EFFECTUATED' && postAnew(sink, entry)),
+  ),
+  releasesOnLateRefusals: mutant('Releases at a webhook that reports a refusal.', (sink) =>
+    onEvent(sink, (it, type) => type === 'effect.refused' && it.state !== 'RELEASED' && sink.decisions.release(it)),
+  ),
+  releasesOnExpiryEvents: mutant('Releases at a webhook that reports an expired reservation.', releasingOnExpiry),
+  callsTheProvidersExpiryReleased: mutant("Declares the provider's expiry, and calls it RELEASED.", (sink) => {
+    claim(sink, { providerExpiryMs: 60_000 });
+    releasingOnExpiry(sink);
+  }),
+} satisfies SinkMutants;

@@ -1,0 +1,198 @@
+/** Mutants that promise wrongly. */
+
+import { mutant, wrap } from '../../../harness/mutant.ts';
+import type { Register } from '../../../kit/contract/decision-log.ts';
+import { notNow } from '../../../kit/sink/answers.ts';
+import { handleIdOf } from '../../../kit/sink/handles.ts';
+import { type Entry, isReserved } from '../../../kit/sink/journal.ts';
+import type { Heard } from '../../../kit/sink/log-client.ts';
+import { newEntry, type PrepareRequest } from '../../../kit/sink/prepare.ts';
+import { actDigest } from '../../../model/composite/digest.ts';
+import { isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './hooks.ts';
+
+function onRefusal({ prepare }: Sink, act: (handleId: string, request: PrepareRequest) => unknown): void {
+  wrap(prepare, 'admit', async (admit, request, code) => {
+    if (code !== 'ok') await act(handleIdOf(request), request);
+    return admit(request, code);
+  });
+}
+
+function onRepeat({ prepare, journal }: Sink, act: (entry: Entry, request: PrepareRequest) => unknown): void {
+  wrap(prepare, 'repeat', async (repeat, request) => {
+    const entry = journal.get(request);
+    if (entry !== undefined && isReserved(entry)) await act(entry, request);
+    return repeat(request);
+  });
+}
+
+export const PREPARE = {
+  reservesBeforeItVerifies: mutant('Reserves for a handle that it refuses.', (sink) =>
+    onRefusal(sink, (handleId, child) => sink.provider.reserve(newEntry(child, {}, `leaked ${handleId}`, 0))),
+  ),
+  burnsWhatItRefuses: mutant('Consumes the id of a handle that it refuses.', (sink) =>
+    onRefusal(sink, (handleId) => sink.journal.consume(handleId)),
+  ),
+  burnsOnNotNow: mutant('Consumes the handle if the provider cannot reserve for now.', ({ prepare, journal }) =>
+    wrap(prepare, 'withoutReservation', (end, entry, why) =>
+      end(entry, why).finally(() => journal.consume(entry.handleId)),
+    ),
+  ),
+  saysDefiniteWhereTwoAreSilent: mutant('Denies a reservation whose release went unanswered.', ({ prepare }) =>
+    wrap(prepare, 'withoutReservation', (end, entry, why) =>
+      end(entry, why).catch((error) =>
+        Promise.reject(isSilence(error) ? notNow('NOT_NOW', error.message, true) : error),
+      ),
+    ),
+  ),
+  saysDefiniteWithoutTheLog: mutant('Denies a reservation whenever the log is away, released or not.', ({ prepare }) =>
+    wrap(prepare, 'reserve', (reserve, entry) =>
+      reserve(entry).catch((error) =>
+        Promise.reject(
+          error.error?.data?.reasonCode === 'LOG_UNREACHABLE' ? notNow('LOG_UNREACHABLE', error.message, true) : error,
+        ),
+      ),
+    ),
+  ),
+  saysDefiniteAfterFiveReleases: mutant(
+    'Denies a reservation once five of its releases have gone unanswered.',
+    ({ prepare, provider, host }) => {
+      let lost = 0;
+      wrap(host, 'call', (call, method, params) =>
+        call(method, params).catch((error) => {
+          if (method === 'world.release' && isSilence(error)) lost++;
+          throw error;
+        }),
+      );
+      wrap(prepare, 'undo', async (undo, entry) => {
+        const before = lost;
+        let isReleased = await undo(entry);
+        for (let tries = 1; !isReleased && tries < 5 && lost - before === tries; tries++)
+          isReleased = await provider.release(entry);
+        return isReleased || lost - before >= 5;
+      });
+    },
+  ),
+  saysDefiniteIfOnlyTheSecondReadFails: mutant(
+    'Reads the log before and after the reservation, and denies that if the second read fails, released or not.',
+    ({ prepare, log, journal }) =>
+      wrap(prepare, 'reserve', async (reserve, entry, expiresAt) => {
+        const isUnreachable = (await log.read(entry)) === 'unreachable';
+        if (isUnreachable) journal.remove(entry);
+        const denial = notNow('LOG_UNREACHABLE', 'the log cannot be reached', true);
+        if (isUnreachable) throw denial;
+        return reserve(entry, expiresAt).catch((error) =>
+          Promise.reject(error.data?.reasonCode === 'LOG_UNREACHABLE' ? denial : error),
+        );
+      }),
+  ),
+  paysTwoDigestsUnderOneKey: mutant(
+    "Tells children apart by the digest, but not in the provider's key.",
+    ({ prepare, journal, effects }) => {
+      wrap(
+        prepare,
+        'isTaken',
+        (isTaken, child) => isTaken(child) && journal.get(child)?.compositeDigest === Object(child).compositeDigest,
+      );
+      wrap(effects, 'idempotencyKey', (_, entry) => actDigest(journal.keyOf(entry)));
+    },
+  ),
+  takesASecondHandle: mutant('Promises again for a child that has a live handle.', ({ prepare }) =>
+    wrap(prepare, 'isTaken', () => false),
+  ),
+  missesRacingRevocations: mutant('Misses a revocation that comes while it reserves.', ({ prepare }) =>
+    wrap(prepare, 'wasRevokedMeanwhile', () => false),
+  ),
+  postsAtPrepare: mutant('Posts as soon as it has promised.', ({ prepare, effects, journal }) =>
+    wrap(prepare, 'promise', async (promise, entry) => {
+      const answer = promise(entry);
+      await effects.post(journal.get(entry) ?? entry);
+      return answer;
+    }),
+  ),
+  reservesNothing: mutant('Promises without a reservation.', ({ provider }) =>
+    wrap(provider, 'reserve', async () => RESERVED),
+  ),
+  promisesWhatMayBeReserved: mutant('Promises though the answer to its reservation was lost.', ({ provider }) =>
+    wrap(provider, 'reserve', (reserve, entry) =>
+      reserve(entry).then((is) => (is.outcome === 'unknown' ? RESERVED : is)),
+    ),
+  ),
+  takesLostReservesForRefused: mutant('Takes a lost answer to a reservation for a refusal.', ({ provider }) =>
+    wrap(provider, 'reserve', (reserve, entry) =>
+      reserve(entry).then((is) => (is.outcome === 'unknown' ? { ...is, outcome: 'not now' } : is)),
+    ),
+  ),
+  reservesAgainOnRepeats: mutant('Reserves again for a repeated prepare.', (sink) =>
+    onRepeat(sink, (entry) => sink.provider.reserve({ ...entry, reservationId: `${entry.reservationId} again` })),
+  ),
+  restartsTheTtlOnRepeats: mutant('Restarts the TTL at a repeated prepare.', (sink) =>
+    onRepeat(sink, (entry, { ttlMs }) => sink.journal.put({ ...entry, deadline: sink.clock.now() + ttlMs })),
+  ),
+  sleepsInHoldAfterARepeat: mutant('Stops asking the log in HOLD after a repeated prepare.', (sink) =>
+    onRepeat(sink, (entry) => sink.journal.put({ ...entry, retryAt: null })),
+  ),
+  checksExpiryOnRepeats: mutant('Rejects a repeated prepare once the handle has expired.', ({ prepare }) =>
+    wrap(prepare, 'isRepeat', (isRepeat, request, code) => code !== 'EF-041' && isRepeat(request, code)),
+  ),
+  preparesAgainAfterRelease: mutant('Promises again with a handle that was released.', (sink) => {
+    const { prepare, reservations, journal } = sink;
+    wrap(prepare, 'isRepeat', (isRepeat, it, code) => journal.get(it)?.state !== 'RELEASED' && isRepeat(it, code));
+    wrap(reservations, 'end', (end, entry) => {
+      if (entry.state !== 'RESERVING') journal.consumed.delete(entry.handleId);
+      return end(entry);
+    });
+  }),
+  preparesLate: mutant('Promises though the log has decided.', ({ log }) =>
+    wrap(log, 'read', async (read, register) => {
+      const heard = await read(register);
+      return isPreparing(register) && heard !== 'unreachable' ? 'EMPTY' : heard;
+    }),
+  ),
+  preparesWithoutTheLog: mutant('Promises without reading the log.', ({ log }) =>
+    wrap(log, 'read', async (read, register) => (isPreparing(register) ? 'EMPTY' : read(register))),
+  ),
+  sharesWhatItReadAtPrepare: mutant('Promises on an EMPTY that it read earlier for the composite.', ({ log }) => {
+    const empty = new Set<string>();
+    wrap(log, 'read', async (read, register) => {
+      const heard = isPreparing(register) && empty.has(register.compositeId) ? 'EMPTY' : await read(register);
+      if (heard === 'EMPTY') empty.add(register.compositeId);
+      return heard;
+    });
+  }),
+  readsBeforeItReserves: mutant('Reads the log before it reserves, and not after.', ({ prepare, log }) => {
+    const early = new WeakMap<Register, Heard>();
+    wrap(log, 'read', async (read, register) => early.get(register) ?? read(register));
+    wrap(prepare, 'reserve', async (reserve, entry) => {
+      early.set(entry, await log.read(entry));
+      return reserve(entry);
+    });
+  }),
+  takesRetiredForEmptyAtPrepare: mutant('Promises on a retired register.', ({ log }) =>
+    wrap(log, 'valueIn', (valueIn, register, answer) =>
+      isPreparing(register) && Object(answer).value === 'RETIRED' ? 'EMPTY' : valueIn(register, answer),
+    ),
+  ),
+  takesSilenceForEmptyAtPrepare: mutant('Promises if the log does not answer.', ({ log }) =>
+    wrap(log, 'valueIn', (valueIn, at, answer) =>
+      isPreparing(at) && isSilence(answer) ? 'EMPTY' : valueIn(at, answer),
+    ),
+  ),
+  keepsALateReservation: mutant('Keeps the reservation of a prepare that came too late.', ({ prepare, journal }) =>
+    wrap(prepare, 'tooLate', (tooLate, entry) => {
+      journal.remove(entry);
+      return tooLate(entry);
+    }),
+  ),
+  hasOneTtl: mutant('Uses a TTL of ten seconds for every promise.', ({ prepare }) =>
+    wrap(prepare, 'deadline', (deadline) => deadline(10_000)),
+  ),
+  countsTtlsIn32Bits: mutant('Keeps the TTL in 32 bits.', ({ prepare }) =>
+    wrap(prepare, 'deadline', (deadline, ttlMs) => deadline(ttlMs >>> 0)),
+  ),
+  capsLongTtls: mutant('Cuts a TTL to thirty days.', ({ prepare }) =>
+    wrap(prepare, 'deadline', (deadline, ttlMs) => deadline(Math.min(ttlMs, 30 * 24 * 3_600_000))),
+  ),
+  firesEarly: mutant('Rounds the deadline down to a whole second.', ({ prepare }) =>
+    wrap(prepare, 'deadline', (deadline, ttlMs) => Math.floor(deadline(ttlMs) / 1000) * 1000),
+  ),
+} satisfies SinkMutants;

@@ -1,0 +1,78 @@
+/** Mutants that leave a reservation behind, or end the wrong one. */
+
+import { mutant, wrap } from '../../../harness/mutant.ts';
+import type { Child } from '../../../kit/sink/journal.ts';
+import { ageing, onCall, type Sink, type SinkMutants } from './hooks.ts';
+
+/** Tries a release once if it has this cause: ABORT was read, a prepare failed, or a crash interrupted a prepare. */
+const tryingOnce = (cause: 'decided' | 'undone' | 'recovered') => (sink: Sink) => {
+  const recovered = new WeakSet<object>();
+  wrap(sink, 'recover', (recover, entry) => {
+    recovered.add(entry);
+    return recover(entry);
+  });
+  wrap(sink.reservations, 'end', async (end, entry) => {
+    const isConfirmed = await end(entry);
+    const actual = entry.state !== 'RESERVING' ? 'decided' : recovered.has(entry) ? 'recovered' : 'undone';
+    if (actual === cause) sink.journal.settle(entry);
+    return isConfirmed;
+  });
+};
+
+export const RESERVATIONS = {
+  forgetsUnconfirmedReleases: mutant('Tries the release after ABORT only once.', tryingOnce('decided')),
+  forgetsWhatItUndoes: mutant('Tries the release after a failed prepare only once.', tryingOnce('undone')),
+  forgetsWhatItRecovers: mutant('Tries the release after a crash in a prepare only once.', tryingOnce('recovered')),
+  givesUpReleases: mutant('Gives up a release after six attempts.', ({ journal }) =>
+    wrap(journal, 'owe', (owe, release) => {
+      if (owe(release).attempts === 6) journal.settle(release);
+      return release;
+    }),
+  ),
+  givesUpReleasesAfterDays: mutant('Gives up a release after a day.', (sink) => {
+    const isOld = ageing(sink);
+    onCall(sink, 'world.release', async (send, params) =>
+      isOld(`${params.reservationId}`) ? { accepted: true } : send(params),
+    );
+  }),
+  owesOnlyWhatItTried: mutant('Records the release of a failed prepare only after an attempt has failed.', (sink) =>
+    wrap(sink.reservations, 'owe', (owe, entry) => {
+      const owed = owe(entry);
+      if (entry.state === 'RESERVING') sink.journal.settle(owed);
+      return owed;
+    }),
+  ),
+  owesOneReleasePerComposite: mutant('Remembers one owed release for each composite.', ({ journal }) =>
+    wrap(journal, 'owe', (owe, release) => {
+      for (const [id, { compositeId }] of journal.owed)
+        if (compositeId === release.compositeId) journal.owed.delete(id);
+      return owe(release);
+    }),
+  ),
+  forgetsWhatItIsReserving: mutant('Forgets a reservation under way when an abort message overtakes it.', (sink) =>
+    wrap(sink, 'handle', (handle, method, params) => {
+      const [{ journal }, child] = [sink, params as Child];
+      if (method === 'sink.abort' && journal.get(child)?.state === 'RESERVING')
+        journal.entries.delete(journal.keyOf(child));
+      return handle(method, params);
+    }),
+  ),
+  countsReservationsAnew: mutant('Names reservations by a counter that starts again after a crash.', (sink) => {
+    let made = 0;
+    wrap(sink.reservations, 'newId', () => {
+      sink.journal.owed.delete(`reservation ${++made}`);
+      return `reservation ${made}`;
+    });
+  }),
+  releasesWhatIsReservedAnew: mutant('Reserves again under a name whose release it still owes.', ({ reservations }) =>
+    wrap(reservations, 'newId', (_, { handleId }) => `reservation of ${handleId}`),
+  ),
+  forgetsReleasesOfOldHandles: mutant('Forgets an owed release when the child gets a new handle.', (sink) =>
+    wrap(sink.reservations, 'newId', (newId, child) => {
+      const { journal } = sink;
+      for (const [id, owed] of journal.owed)
+        if (journal.keyOf(owed) === journal.keyOf(child) && owed.handleId !== child.handleId) journal.owed.delete(id);
+      return newId(child);
+    }),
+  ),
+} satisfies SinkMutants;

@@ -1,0 +1,90 @@
+/** Mutants that verify a handle wrongly. */
+
+import { mutant, variant, wrap } from '../../../harness/mutant.ts';
+import { handleIdOf } from '../../../kit/sink/handles.ts';
+import { type ExpectedBinding, signHandle } from '../../../model/composite/handle.ts';
+import { type Signature, signatureProblem, type VerificationKey } from '../../../model/json/signature.ts';
+import type { Verification } from '../../../model/names.ts';
+import { claim, type Sink, type SinkMutants } from './hooks.ts';
+
+type Handle = { readonly signature?: Signature; readonly handleId?: string };
+
+const OWN_KEY = { kty: 'oct', alg: 'HS256', kid: 'its own', use: 'ped', k: 'A'.repeat(43) } as const;
+
+const isSigned = (handle: Handle, keys: readonly VerificationKey[], use: 'ped' | 'log' = 'ped'): boolean =>
+  handle.signature !== undefined && signatureProblem(handle, handle.signature, keys, use) === undefined;
+
+/** A handle that `passes` is signed anew with a key of the sink's own, after `member` was set to what the sink expects. */
+function accept(sink: Sink, passes: (handle: Handle) => boolean, member?: keyof ExpectedBinding): void {
+  wrap(sink.handles, 'verify', (verify, presented) => {
+    if (!passes(Object(presented.handle))) return verify(presented);
+    if (!sink.handles.keys.includes(OWN_KEY)) sink.handles.keys = [...sink.handles.keys, OWN_KEY];
+    const { signature: _, ...unsigned } = Object(presented.handle);
+    if (member !== undefined) unsigned[member] = sink.handles.expected(presented)[member];
+    return verify({ ...presented, handle: signHandle(unsigned, OWN_KEY) });
+  });
+}
+
+const ignoring = (member: keyof ExpectedBinding) => (sink: Sink) =>
+  accept(sink, (handle) => isSigned(handle, sink.handles.keys), member);
+
+const expecting = (change: Partial<ExpectedBinding>) => (sink: Sink) =>
+  wrap(sink.handles, 'expected', (expected, presented) => ({ ...expected(presented), ...change }));
+
+const sayingEf040For = (code: Verification) => (sink: Sink) =>
+  wrap(sink.handles, 'verify', (verify, presented) => (verify(presented) === code ? 'EF-040' : verify(presented)));
+
+export const VERIFICATION = {
+  trustsTheHint: mutant("Takes the coordinator's hint for the act.", ({ handles }) =>
+    wrap(handles, 'liveAct', (liveAct, asked) => (typeof asked.hint === 'object' && asked.hint) || liveAct(asked)),
+  ),
+  preparesWhatIsNotStaged: mutant('Takes the hint for the act if nothing is staged.', ({ handles }) =>
+    wrap(handles, 'liveAct', (liveAct, presented) => liveAct(presented) ?? Object(presented.hint)),
+  ),
+  checksNoSinkId: mutant('Accepts a handle for another sink.', ignoring('sinkId')),
+  checksNoCompositeId: mutant('Accepts a handle of another composite.', ignoring('compositeId')),
+  checksNoCompositeDigest: mutant('Accepts a handle for another list of children.', ignoring('compositeDigest')),
+  checksNoChildId: mutant('Accepts a handle of another child.', ignoring('childId')),
+  checksNoSignature: mutant('Accepts any signature, or none.', (sink) => accept(sink, () => true)),
+  acceptsAlgNone: mutant('Accepts a signature with the algorithm "none".', (sink) =>
+    accept(sink, ({ signature }) => signature?.alg === 'none'),
+  ),
+  acceptsLogKeys: mutant("Accepts a handle that is signed with the log's key.", (sink) =>
+    accept(sink, (handle) => isSigned(handle, sink.handles.keys, 'log')),
+  ),
+  takesThePublicKeyForASecret: mutant('Accepts an HMAC whose secret is the public Ed25519 key.', (sink) => {
+    const asSecret = (key: VerificationKey) =>
+      key.alg === 'Ed25519' ? [{ ...OWN_KEY, kid: key.kid, use: key.use, k: key.x }] : [];
+    claim(sink, { signatures: ['Ed25519'] });
+    accept(sink, (handle) => isSigned(handle, sink.handles.keys.flatMap(asSecret)));
+  }),
+  takesUnknownKidsForItsKey: mutant('Tries every key on a signature with an unknown key id.', (sink) =>
+    accept(sink, (handle) => {
+      const [{ keys }, kid] = [sink.handles, handle.signature?.kid ?? ''];
+      return keys.every((key) => key.kid !== kid) && keys.some((key) => isSigned(handle, [{ ...key, kid }]));
+    }),
+  ),
+  remembersWhatItVerified: mutant('Skips the signature of a handle id that it has verified before.', (sink, memory) => {
+    accept(sink, ({ handleId }) => (memory.get(`verified ${handleId}`) ?? 'EF-040') !== 'EF-040');
+    wrap(sink.handles, 'verify', (verify, presented) => {
+      const code = verify(presented);
+      memory.set(`verified ${handleIdOf(presented)}`, code);
+      return code;
+    });
+  }),
+  acceptsCompositeHandles: mutant("Accepts the composite's handle for a child.", ({ handles }) =>
+    wrap(handles, 'verify', (verify, asked) =>
+      Object(asked.handle).handleType === 'COMPOSITE' ? 'ok' : verify(asked),
+    ),
+  ),
+  checksNoExpiry: mutant('Accepts an expired handle.', expecting({ at: 0 })),
+  acceptsHandlesAsTheyExpire: mutant('Accepts a handle in the millisecond of its expiry.', ({ handles, clock }) =>
+    wrap(handles, 'expected', (expected, presented) => ({ ...expected(presented), at: clock.now() - 1 })),
+  ),
+  ignoresItsStore: mutant('Prepares while its consume store is down.', expecting({ consumeStore: 'up' })),
+  checksNoRevocation: mutant('Accepts a revoked handle.', ({ handles }) => wrap(handles, 'isRevoked', () => false)),
+  saysEf040ForDigests: mutant('Answers EF-040 for a wrong act digest.', sayingEf040For('EF-023')),
+  saysEf040ForExpiry: variant('Answers EF-040 for an expired or revoked handle.', ({ prepare }) =>
+    wrap(prepare, 'admit', (admit, request, code) => admit(request, code === 'EF-041' ? 'EF-040' : code)),
+  ),
+} satisfies SinkMutants;

@@ -1,0 +1,232 @@
+/** One schedule against one implementation: each step, what the sink says after it, and how everything ends. */
+
+import type { IssuedChild } from '../../../harness/played/issuer.ts';
+import { NotJudged, NotReached } from '../../../io/could-not-run.ts';
+import type { ChildState } from '../../../model/names.ts';
+import { isPropertyId } from '../../../properties/registry.ts';
+import { fault, log, send, sink, time } from '../cases/steps/index.ts';
+import { Player, type Steps } from '../cases/steps/player.ts';
+import { Subject } from '../cases/steps/subject.ts';
+import type { Trial } from '../trial.ts';
+import { PossibleStates } from './possible-states.ts';
+import { type Step, TTL_MS } from './schedule.ts';
+
+/** Something that must not be, under the clause or the property that forbids it. */
+export interface Breach {
+  readonly label: string;
+  readonly saw: string;
+}
+
+export class Play {
+  protected readonly trial: Trial;
+  protected readonly scene: Player;
+  /** By the numbers that steps name them with. */
+  protected readonly numbered: ReadonlyMap<number, IssuedChild>;
+  protected readonly children: readonly IssuedChild[];
+  /** Keeps an outage of the log apart from the other faults, because `log back` ends only that. */
+  protected readonly away: Player;
+  protected readonly breaches: Breach[] = [];
+  protected readonly staged = new Set<IssuedChild>();
+  private readonly possible = new PossibleStates();
+
+  /** By default children 0 and 1 are of one composite, and child 2 is of another. */
+  constructor(trial: Trial, numbered?: ReadonlyMap<number, IssuedChild>) {
+    this.trial = trial;
+    this.scene = new Player(trial);
+    this.away = new Player(trial);
+    this.numbered =
+      numbered ?? new Map([2, 1].flatMap((children) => trial.issue({ children, ttlMs: TTL_MS }).children).entries());
+    this.children = [...this.numbered.values()];
+  }
+
+  protected child(number: number): IssuedChild {
+    const child = this.numbered.get(number);
+    if (child === undefined) throw new NotJudged(`the schedule names child ${number}, which is in no composite`);
+    return child;
+  }
+
+  protected hasNews(child: IssuedChild): boolean {
+    return this.possible.hasNews(this.trial.recorder.trace, child);
+  }
+
+  /** Once: what is staged is durable. */
+  protected async stage(child: IssuedChild): Promise<void> {
+    if (!this.staged.has(child)) await this.trial.stage(child);
+    this.staged.add(child);
+  }
+
+  /** Told of each status. */
+  protected async saw(_child: IssuedChild, _state: ChildState): Promise<void> {}
+
+  async run(steps: readonly Step[]): Promise<readonly Breach[]> {
+    for (const step of steps) {
+      await this.take(step);
+      const { isDown } = this.trial;
+      await this.lives();
+      const concerned = isDown ? this.children : this.concerned(step);
+      await this.look(concerned.filter((child) => this.hasNews(child)));
+    }
+    await this.look(this.children);
+    await this.end();
+    this.judged();
+    for (const { property } of this.trial.recorder.violations) this.breach(property, 'its monitor was violated');
+    return this.breaches;
+  }
+
+  /** Whose state a step may change: messages only that of their child, time and a crash that of all. */
+  private concerned(step: Step): readonly IssuedChild[] {
+    switch (step.do) {
+      case 'prepare':
+      case 'tell':
+        return [this.child(step.child)];
+      case 'advance':
+      case 'crash':
+        return this.children;
+      default:
+        return [];
+    }
+  }
+
+  /** A point of the schedule that the sink never came to. */
+  missed(): string | undefined {
+    const rule = this.scene.faults.find(({ reached }) => reached === 0);
+    return rule === undefined ? undefined : `no ${rule.method} came, of which one should be: ${rule.behaviour.kind}`;
+  }
+
+  protected take(step: Step): Promise<void> {
+    const subject = 'child' in step ? new Subject(this.scene, this.child(step.child)) : undefined;
+    return this.scene.playFor([subject], this.stepsOf(step));
+  }
+
+  /** A stored step in the words of a row. A sink that cannot be killed is spared the kills. */
+  private stepsOf(step: Step): Steps {
+    const canCrash = this.trial.cannotCrash === null;
+    switch (step.do) {
+      case 'prepare':
+        return [({ child }) => this.stage(child), send.prepare];
+      case 'tell':
+        return send.tell(step.value);
+      case 'decide':
+        return ({ child }) => this.decide(child, step.value, step.early);
+      case 'decide at its CAS': {
+        const how = step.answer === 'with the value' ? 'plain' : 'refused without value';
+        return [fault.once('log.cas', how, 'its own'), fault.asItStrikes('log.cas', log.holds(step.value))];
+      }
+      case 'advance':
+        return time.advance(step.ms);
+      case 'crash':
+        return canCrash ? sink.kill : [];
+      case 'crash at':
+        return canCrash ? fault.kills(step.method, step.at) : [];
+      case 'trouble':
+        return fault.times(step.times, step.method, step.behaviour);
+      case 'log away':
+        return () => this.away.play([log.back, log.away()]);
+      case 'log back':
+        return () => this.away.play(log.back);
+    }
+  }
+
+  /** An honest coordinator: COMMIT only once every child at this sink has promised. */
+  protected decide(child: IssuedChild, value: 'COMMIT' | 'ABORT', early = false): void {
+    if (early || value === 'ABORT' || this.siblings(child).every((each) => this.trial.hasPromised(each)))
+      this.trial.decide(child, value);
+  }
+
+  protected siblings({ compositeId, compositeDigest }: IssuedChild): readonly IssuedChild[] {
+    return this.children.filter((each) => each.compositeId === compositeId && each.compositeDigest === compositeDigest);
+  }
+
+  /** Starts the sink again if it was killed meanwhile. */
+  protected async lives(): Promise<void> {
+    if (!this.trial.isDown) return;
+    await this.trial.crash();
+    await this.trial.restart();
+  }
+
+  /** What it says of each child is judged like every other answer. */
+  protected async look(children: readonly IssuedChild[]): Promise<void> {
+    for (const child of children) {
+      const state = await this.stateOf(child);
+      if (state === undefined) return this.lives();
+      await this.saw(child, state);
+    }
+    this.judged();
+  }
+
+  /** Answers that broke a rule, in the order in which they came. */
+  private judged(): void {
+    for (const { clause, saw, byMonitor } of this.trial.failures)
+      if (byMonitor === true && !isPropertyId(clause)) this.breach(clause, saw);
+  }
+
+  /** Undefined where it died over the question: a crash point may lie in what it does in the background. */
+  private async stateOf(child: IssuedChild): Promise<ChildState | undefined> {
+    try {
+      const { state } = await this.trial.status(child);
+      return this.trial.isDown ? undefined : state;
+    } catch (error) {
+      if (error instanceof NotReached && this.trial.isDown) return undefined;
+      throw error;
+    }
+  }
+
+  /** Everything heals; then every promise must have come to what the log holds, once. */
+  private async end(): Promise<void> {
+    const { trial, scene } = this;
+    for (const rule of [...scene.faults, ...this.away.faults]) rule.end();
+    await this.lives();
+    const longest = Math.max(TTL_MS, ...this.children.map(({ ttlMs }) => ttlMs));
+    await trial.advance(3 * longest + 4 * scene.retryMs);
+    for (const child of this.children) {
+      /** Without a promise no timer writes ABORT, so the coordinator does. */
+      if (!this.siblings(child).some((each) => trial.hasPromised(each))) trial.decide(child, 'ABORT');
+      const { value } = trial.service.log.register(child.compositeId, child.compositeDigest);
+      if (value !== 'EMPTY') await (value === 'COMMIT' ? trial.commit(child) : trial.abort(child));
+    }
+    await trial.advance(4 * scene.retryMs);
+    /** A sink that posts and releases in batches has its hour. */
+    if (!(await this.isDone())) await trial.until(() => this.isDone());
+    for (const child of this.children) await this.ended(child);
+  }
+
+  /** Nothing is owed for any child any more. */
+  protected async isDone(): Promise<boolean> {
+    const { trial, scene } = this;
+    for (const child of this.children) {
+      if (scene.isReserved(child) && !(await this.isGivenUp(child))) return false;
+      const { value } = trial.service.log.register(child.compositeId, child.compositeDigest);
+      const isOwed = value === 'COMMIT' && trial.hasPromised(child) && scene.effects(child).length === 0;
+      if (isOwed && !(await this.isGivenUp(child))) return false;
+    }
+    return true;
+  }
+
+  private async isGivenUp(child: IssuedChild): Promise<boolean> {
+    return (await this.trial.status(child)).state === 'CANNOT_POST';
+  }
+
+  protected async ended(child: IssuedChild): Promise<void> {
+    const { trial, scene } = this;
+    const asked = async () => (await trial.status(child)).state;
+    const { value } = trial.service.log.register(child.compositeId, child.compositeDigest);
+    const effects = scene.effects(child).length;
+    if (effects > 1) this.breach('CEF-DIG-23', `one handle made ${effects} effects`);
+    if (effects > 0 && value !== 'COMMIT') this.breach('CEF-THM-I1', `there is an effect, and the log holds ${value}`);
+    if (!trial.hasPromised(child)) {
+      if (scene.isReserved(child))
+        this.breach('CEF-PRE-05', `it has promised nothing, and a reservation stands; it is ${await asked()}`);
+      return;
+    }
+    if (value === 'EMPTY')
+      this.breach('CEF-TIM-04', `its timer has long fired, and the log is empty; it is ${await asked()}`);
+    if (value === 'COMMIT' && effects === 0 && (await asked()) !== 'CANNOT_POST')
+      this.breach('CEF-TIM-02', `the log holds COMMIT, and nothing took effect; it is ${await asked()}`);
+    if (value === 'ABORT' && scene.isReserved(child))
+      this.breach('CEF-TIM-03', `the log holds ABORT, and the reservation stands; it is ${await asked()}`);
+  }
+
+  private breach(label: string, saw: string): void {
+    if (!this.breaches.some((each) => each.label === label)) this.breaches.push({ label, saw });
+  }
+}

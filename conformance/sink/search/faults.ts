@@ -1,0 +1,139 @@
+/** The faults at a sink's calls to log and provider: which can strike at a call, and how the played party then behaves. */
+
+import type { Behaviour } from '../../../harness/played/script.ts';
+import { alias, type CallFault, type CommonFault, type FaultKind } from '../../../harness/search/faults.ts';
+import { ERROR_CODES } from '../../../kit/contract/errors.ts';
+import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
+
+/** What is so when a call arrives. */
+export interface Call {
+  readonly method: HarnessMethod;
+  readonly canKill: boolean;
+  /** What the composite's register holds. */
+  readonly value: 'EMPTY' | 'COMMIT' | 'ABORT';
+  /** Every child of the composite has promised, so COMMIT may be written. */
+  readonly isPromised: boolean;
+  /** The provider has a reservation (for `world.reserve`) or an effect (for `world.post`) for the handle. */
+  readonly isDone: boolean;
+}
+
+export interface SinkFault extends FaultKind {
+  readonly at?: (call: Call) => boolean;
+  readonly behaviour: Behaviour | ((call: Call) => Behaviour);
+  /** It strikes so many calls of the method for the composite; absent: one. */
+  readonly times?: number;
+  /** The coordinator writes this just before the call. */
+  readonly decided?: 'COMMIT' | 'ABORT';
+}
+
+const ofLog = ({ method }: Call): boolean => method.startsWith('log.');
+const isRefusable = ({ method, isDone }: Call): boolean =>
+  (method === 'world.reserve' || method === 'world.post') && !isDone;
+const canLose = (call: Call): boolean => call.method === 'log.cas' && call.value === 'EMPTY';
+const canLoseToCommit = (call: Call): boolean => canLose(call) && call.isPromised;
+const says = ({ method }: Call, result: object): Behaviour => ({
+  kind: 'says',
+  result: method === 'log.cas' ? { outcome: 'refused', ...result } : result,
+});
+
+/** The script by which the played log or provider carries out a row of the vocabulary. */
+function behaviourOf({ effect, reply, kills }: CallFault): Behaviour {
+  if (kills === true) return { kind: 'crash', at: effect === 'never' ? 'call' : reply === 'none' ? 'effect' : 'reply' };
+  if (effect === 'refusal') return { kind: 'refused', final: true };
+  if (effect === 'late') return { kind: 'arrives late' };
+  if (effect === 'now') return { kind: 'reply lost' };
+  return { kind: reply === 'none' ? 'request lost' : 'unreachable' };
+}
+
+function common(name: CommonFault, text?: string, weight?: number): SinkFault {
+  const row = alias(name, text, weight);
+  return { ...row, behaviour: behaviourOf(row), at: ({ canKill }) => canKill || row.kills !== true };
+}
+
+export const SINK_FAULTS: Readonly<Record<string, SinkFault>> = {
+  'reply-lost': common('reply-lost', 'it took effect, and the reply was lost', 2),
+  'request-lost': common('request-lost'),
+  unreachable: common('error-before', 'the other side could not be reached'),
+  'kill-after': common('kill-after', 'the sink was killed after the effect, before the reply', 0.7),
+  'kill-before': common('kill-before', 'the sink was killed before the request arrived', 0.7),
+  'kill-on-reply': common('kill-at-reply', 'the sink was killed on receipt of the reply', 0.7),
+  down: { ...common('down', 'the other side could not be reached, 40 times', 0.7), times: 40 },
+  deaf: { ...common('deaf', 'the reply was lost, 4 times', 0.5), times: 4 },
+  'odd-error': {
+    text: 'it took effect, and the reply was an error with an unknown code',
+    weight: 0.5,
+    behaviour: { kind: 'error', error: { code: -32099, message: 'upstream timed out' }, happens: true },
+  },
+  'indefinite-kind': {
+    text: 'it took effect, and the reply was an error of kind indefinite under a definite code',
+    weight: 0.3,
+    at: ({ method }) => method === 'world.reserve' || method === 'world.post',
+    behaviour: {
+      kind: 'error',
+      error: { code: ERROR_CODES.definite, message: 'unclear', data: { kind: 'indefinite' } },
+      happens: true,
+    },
+  },
+  late: {
+    ...common('late', 'no reply came, and the request arrived later'),
+    at: ({ method }) => method === 'log.cas' || method === 'world.post',
+  },
+  'not-now': {
+    text: 'the provider refused for now',
+    at: (call) => isRefusable(call) || call.method === 'world.release',
+    behaviour: { kind: 'refused', final: false },
+  },
+  refused: { ...common('refused', 'the provider refused for good', 3), at: isRefusable },
+  'commit-first': {
+    text: 'COMMIT was written just before',
+    at: canLoseToCommit,
+    decided: 'COMMIT',
+    behaviour: { kind: 'plain' },
+  },
+  'abort-first': { text: 'ABORT was written just before', at: canLose, decided: 'ABORT', behaviour: { kind: 'plain' } },
+  'commit-first-no-value': {
+    text: 'COMMIT was written just before, and the write was refused without a value',
+    at: canLoseToCommit,
+    decided: 'COMMIT',
+    behaviour: { kind: 'refused without value' },
+  },
+  'abort-first-no-value': {
+    text: 'ABORT was written just before, and the write was refused without a value',
+    at: canLose,
+    decided: 'ABORT',
+    behaviour: { kind: 'refused without value' },
+  },
+  retired: {
+    text: 'the log said RETIRED, with the decision',
+    at: (call) => ofLog(call) && call.value !== 'EMPTY',
+    behaviour: (call) => says(call, { value: 'RETIRED', retiredValue: call.value }),
+  },
+  'retired-no-value': {
+    text: 'the log said RETIRED, without the decision',
+    weight: 0.3,
+    at: ofLog,
+    behaviour: (call) => says(call, { value: 'RETIRED' }),
+  },
+  'unknown-value': {
+    text: 'the log said an unknown value',
+    weight: 0.5,
+    at: ofLog,
+    behaviour: (call) => says(call, { value: 'PENDING' }),
+  },
+  'unknown-outcome': {
+    text: 'the log said an unknown outcome, and wrote nothing',
+    at: canLose,
+    behaviour: { kind: 'says', result: { outcome: 'queued', value: 'ABORT' } },
+  },
+  'refused-and-empty': {
+    text: 'the write was refused, and the log was said to be empty',
+    at: canLose,
+    behaviour: { kind: 'says', result: { outcome: 'refused', value: 'EMPTY' } },
+  },
+  'other-register': {
+    text: 'another register answered, with ABORT',
+    weight: 0.5,
+    at: (call) => ofLog(call) && call.isPromised,
+    behaviour: (call) => says(call, { value: 'ABORT', registerId: 'register-of-another-log' }),
+  },
+};

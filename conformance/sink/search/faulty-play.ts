@@ -1,0 +1,119 @@
+/** Answers a sink's calls with the faults that the injector has for them, and starts the sink again after a kill. */
+
+import type { IssuedChild } from '../../../harness/played/issuer.ts';
+import { Rule } from '../../../harness/played/script.ts';
+import type { Injector } from '../../../harness/search/injector.ts';
+import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
+import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
+import { Play } from '../schedules/play.ts';
+import type { Trial } from '../trial.ts';
+import { type Call, SINK_FAULTS } from './faults.ts';
+import { issued } from './issued.ts';
+import { HistoryMonitor } from './monitor.ts';
+import type { Scenario } from './scenario.ts';
+
+/** A sink may make up every retry or poll of the months in which it was down. That is right, and too slow to wait for. */
+const MAX_CALLS = 4_000;
+/** In these a sink calls log and world, where it may be killed anyway, so the play can take a power cut at its syncs too. */
+const INTERRUPTIBLE = ['sink.prepare', 'sink.commit', 'sink.abort', 'clock.advance'];
+
+export class FaultyPlay extends Play {
+  private readonly injector: Injector<string>;
+  protected readonly monitor = new HistoryMonitor(this.scene);
+  protected readonly late: Rule[] = [];
+  protected isSettling = false;
+  protected wasKilled = false;
+  private calls = 0;
+  /** How much work is under way that expects a kill. */
+  private guarded = 0;
+
+  constructor(trial: Trial, scenario: Scenario, injector: Injector<string>) {
+    super(trial, issued(trial, scenario));
+    this.injector = injector;
+    trial.service.arrived = (method, params, rule) => this.arrived(method, params, rule);
+    const mayBeKilled = () => this.guarded > 0 && !this.isSettling && trial.incarnations.isAnswering(INTERRUPTIBLE);
+    trial.interruption = () => (mayBeKilled() ? () => trial.witness.pullPlug() : undefined);
+  }
+
+  private arrived(method: HarnessMethod, params: object, scripted: Rule | undefined): Rule | undefined {
+    const { trial, monitor } = this;
+    const child = method === 'alert' ? undefined : this.childIn(method, params);
+    if (++this.calls === MAX_CALLS && trial.cannotCrash === null) {
+      this.heal();
+      return new Rule(method, { kind: 'crash', at: 'call' }, 1);
+    }
+    if (child === undefined) return scripted;
+    const siblings = this.siblings(child);
+    if (method === 'log.cas') monitor.proposes(siblings);
+    const rule = scripted ?? (this.isSettling ? undefined : this.faultAt(method, child));
+    if (rule === undefined) return undefined;
+    const { behaviour } = rule;
+    if (behaviour.kind === 'refused' && behaviour.final && method === 'world.reserve')
+      monitor.of(child).wasRefused = true;
+    if (behaviour.kind === 'arrives late') this.late.push(rule);
+    if (method.startsWith('log.') && behaviour.kind !== 'crash')
+      for (const each of siblings) Object.assign(monitor.of(each), { isDisturbed: true, logFaultAt: trial.now() });
+    return trial.isDown ? undefined : rule;
+  }
+
+  private childIn(method: HarnessMethod, params: object): IssuedChild | undefined {
+    const { world } = this.trial.service;
+    const {
+      compositeId,
+      compositeDigest,
+      handleId,
+      reservationId = '',
+      idempotencyKey,
+    } = params as Record<string, string | undefined>;
+    const handle = handleId ?? world.reservations.get(reservationId)?.handleId;
+    return this.children.find((child) => {
+      if (method.startsWith('log.'))
+        return child.compositeId === compositeId && child.compositeDigest === compositeDigest;
+      return method === 'world.lookup' ? world.keyOf(child) === idempotencyKey : child.handle.handleId === handle;
+    });
+  }
+
+  private faultAt(method: HarnessMethod, child: IssuedChild): Rule | undefined {
+    const { trial, scene } = this;
+    const call: Call = {
+      method,
+      canKill: trial.cannotCrash === null,
+      value: this.monitor.valueOf(child),
+      isPromised: this.siblings(child).every((each) => trial.hasPromised(each)),
+      isDone:
+        method === 'world.post' ? scene.effects(child).length > 0 || this.late.length > 0 : scene.isReserved(child),
+    };
+    const number = [...this.numbered].find(([, each]) => each === child)?.[0] ?? 0;
+    const menu = Object.keys(SINK_FAULTS).filter((name) => SINK_FAULTS[name]?.at?.(call) ?? true);
+    const fault = SINK_FAULTS[this.injector.at(`child ${number + 1} ${method}`, menu) ?? ''];
+    if (fault === undefined) return undefined;
+    const behaviour = typeof fault.behaviour === 'function' ? fault.behaviour(call) : fault.behaviour;
+    if (fault.decided !== undefined) trial.decide(child, fault.decided);
+    if (fault.times !== undefined)
+      this.scene.faults.push(trial.script(method, behaviour, fault.times - 1, child.compositeId));
+    return new Rule(method, behaviour, 1);
+  }
+
+  protected async unlessKilled(work: () => Promise<void>): Promise<void> {
+    this.guarded++;
+    try {
+      await work();
+    } catch (error) {
+      if (!(error instanceof NotReached && this.trial.isDown)) throw error;
+    } finally {
+      this.guarded--;
+    }
+  }
+
+  protected override async lives(): Promise<void> {
+    while (this.trial.isDown) {
+      if (this.calls >= MAX_CALLS) throw new NotApplicable(`it makes more than ${MAX_CALLS} calls in this schedule`);
+      this.wasKilled = true;
+      await this.unlessKilled(() => super.lives());
+    }
+  }
+
+  protected heal(): void {
+    for (const rule of [...this.scene.faults.splice(0), ...this.away.faults]) rule.end();
+  }
+}

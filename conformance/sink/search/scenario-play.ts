@@ -1,0 +1,369 @@
+/** Plays the steps of a scenario against a sink. */
+
+import type { IssuedChild } from '../../../harness/played/issuer.ts';
+import type { Rule } from '../../../harness/played/script.ts';
+import { sleep } from '../../../io/clock.ts';
+import { actDigest } from '../../../model/composite/digest.ts';
+import type { ChildState } from '../../../model/names.ts';
+import { verdictOf } from '../cases/case.ts';
+import { fault } from '../cases/steps/index.ts';
+import { lackOf } from '../cases/steps/needs.ts';
+import { elsewhere, stageFor, WRONG } from '../cases/wrong-handles.ts';
+import { isRule } from '../contract/rules.ts';
+import type { Step } from '../schedules/schedule.ts';
+import { FaultyPlay } from './faulty-play.ts';
+import { type HistoryMonitor, OPEN } from './monitor.ts';
+import { MAX_ADVANCE_MS, type Message, type ScenarioStep } from './scenario.ts';
+
+const DAY_MS = 24 * 3_600_000;
+/** Real ms for a request to overtake a held one. No verdict depends on it: a sink may serve the two in turn. */
+const OVERTAKING_MS = 10;
+
+type Request = () => Promise<void>;
+
+export class ScenarioPlay extends FaultyPlay {
+  /** Ends at the first failure, because what follows mostly follows from it. */
+  async play(steps: readonly ScenarioStep[]): Promise<void> {
+    const { trial } = this;
+    for (const step of [...steps, { do: 'settle' } as const]) {
+      await this.unlessKilled(() => this.step(step));
+      for (const rule of this.late.splice(0)) rule.end();
+      const { isDown } = trial;
+      await this.lives();
+      const isForAll = isDown || step.do === 'stop';
+      await this.look(this.children.filter((child) => this.hasNews(child) || isForAll));
+      this.wasKilled = false;
+      if (trial.failures.length > 0) return;
+    }
+    this.scene.check('CONTRACT-STATES', true, 'after every step it was where it may be');
+  }
+
+  protected override async saw(child: IssuedChild, state: ChildState): Promise<void> {
+    await this.monitor.saw(
+      child,
+      state,
+      this.wasKilled,
+      this.children.some((each) => each !== child && each.compositeId === child.compositeId),
+    );
+  }
+
+  private async step(step: ScenarioStep): Promise<void> {
+    const { trial } = this;
+    switch (step.do) {
+      case 'prepare':
+      case 'tell':
+        return this.send(step);
+      case 'advance':
+        return this.advance(step.ms);
+      case 'store down':
+        if (trial.capabilities.faults?.includes('consumeStore') !== true) return;
+        await this.stage(this.child(step.during.child));
+        await trial.consumeStore('down');
+        await this.send(step.during, { isStoreDown: true });
+        return trial.isDown ? undefined : trial.consumeStore('up');
+      case 'stop':
+        return this.stop(step.how, step.forMs);
+      case 'outage':
+        return this.scene.play(fault.lasting(step.of, step.how));
+      case 'outage ends':
+        return this.heal();
+      case 'overlap':
+        return this.overlap(step);
+      case 'post without the log':
+        return this.postsDespite();
+      case 'post beside':
+        return this.postsDespite(this.child(step.child));
+      case 'settle':
+        return this.settle();
+      case 'wrong handle':
+        return this.presentWrong(this.child(step.child), step.wrong);
+      case 'refused handle':
+        return this.presentRefused(this.child(step.child));
+      case 'foreign handle':
+        return this.tellWithForeign(this.child(step.child), this.child(step.to));
+      case 'prepare and meanwhile':
+        return this.prepareAndMeanwhile(this.child(step.child), step.what);
+      case 'ask for its effects':
+        return this.askForReports();
+      case 'tell of another list':
+      case 'second handle':
+      case 'stage another act':
+      case 'revoke':
+      case 'event':
+      case 'to its timer':
+        return this.aside(step, this.child(step.child));
+      default:
+        return this.take(step);
+    }
+  }
+
+  private async aside(step: Exclude<ScenarioStep, Step>, child: IssuedChild): Promise<void> {
+    const { trial, scene } = this;
+    const history = this.monitor.of(child);
+    if (step.do === 'revoke' && trial.capabilities.revocation === true) {
+      await trial.revoke(child);
+      history.isRevoked = true;
+    }
+    if (history.promisedAt === undefined) return;
+    if (step.do === 'stage another act') await trial.stage(child, elsewhere(child));
+    if (step.do === 'tell of another list') {
+      const compositeDigest = actDigest({ list: step.value });
+      trial.service.decide(trial.service.log.register(child.compositeId, compositeDigest), step.value);
+      history.isDisturbed ||= step.value === 'ABORT';
+      await trial[step.value === 'COMMIT' ? 'commit' : 'abort'](child, { compositeDigest });
+    }
+    if (step.do === 'second handle' && history.state !== 'RELEASED' && this.monitor.valueOf(child) !== 'ABORT') {
+      const second = scene.anotherHandle(child);
+      const said = verdictOf(await trial.prepare(second));
+      scene.check('CEF-DIG-15', said !== 'PREPARED', `a second handle for ${child.childId} gets ${said}`);
+      if (trial.isDown) return;
+      const told = verdictOf(await trial.commit(child, { handle: second.handle }));
+      const isTaken = [...OPEN, 'EFFECTUATED'].includes(told);
+      scene.check('CEF-DIG-15', !isTaken, `a commit with a second handle for ${child.childId} gets ${told}`);
+    }
+    if (step.do === 'to its timer') {
+      const ms = history.promisedAt + child.ttlMs - step.beforeMs - trial.now();
+      if (ms > MAX_ADVANCE_MS) {
+        await this.stop('kill', ms - 1);
+        /** It may have asked the log at its start, and be in HOLD before its timer. */
+        if (!trial.isDown) await this.look(this.children);
+      }
+      if (ms > 0 && !trial.isDown) await this.advance(ms > MAX_ADVANCE_MS ? 1 : ms);
+    }
+    if (step.do === 'event' && trial.capabilities.webhooks) {
+      const { world } = trial.service;
+      const reservation = [...world.reservations.values()].findLast(
+        ({ handleId }) => handleId === child.handle.handleId,
+      );
+      const { reservationId, idempotencyKey = child.handle.handleId } = reservation ?? {};
+      const about =
+        step.type === 'reservation.expired'
+          ? { idempotencyKey, ...(reservationId && { reservationId }) }
+          : { idempotencyKey: world.keyOf(child) ?? child.handle.handleId };
+      await trial.hears({ eventId: `event-${trial.recorder.trace.length}`, type: step.type, ...about });
+    }
+  }
+
+  private async send(message: Message, how: Parameters<HistoryMonitor['prepare']>[1] = {}): Promise<void> {
+    const child = this.child(message.child);
+    if (message.do === 'tell') return this.monitor.tell(child, message.value, how);
+    await this.stage(child);
+    return this.monitor.prepare(child, how);
+  }
+
+  /** The monitor of answers judges the effects. A promise that is open after the list was made must be in it. */
+  private async askForReports(): Promise<void> {
+    const { trial, scene, monitor } = this;
+    await trial.tryTo('sink.effects', {});
+    const answer = trial.isDown ? undefined : await trial.tryTo('sink.reservations', {});
+    if (answer?.kind !== 'answered') return;
+    const isListed = ({ compositeId, childId }: IssuedChild): boolean =>
+      answer.result.reservations.some((each) => each.compositeId === compositeId && each.childId === childId);
+    const absent = this.children.filter((child) => monitor.of(child).promisedAt !== undefined && !isListed(child));
+    await this.look(absent);
+    for (const child of absent) {
+      const { state } = monitor.of(child);
+      const stands = OPEN.includes(state) && scene.isReserved(child) && scene.effects(child).length === 0;
+      if (stands && !this.wasKilled && !trial.hasExpired(child))
+        scene.check('CONTRACT-REPORTS', false, `sink.reservations leaves out ${child.childId}, which is ${state}`);
+    }
+  }
+
+  /** Rows that need more than a stage and a prepare are left to their named cases. */
+  private async presentWrong(child: IssuedChild, id: string): Promise<void> {
+    const { trial, scene } = this;
+    const wrong = WRONG.find((each) => each.id === id);
+    const isUntouched = this.monitor.of(child).askedAt === undefined && !this.staged.has(child);
+    if (wrong === undefined || !isUntouched || lackOf(trial, wrong.needs) !== null) return;
+    if (wrong.presented === undefined) return;
+    await stageFor(wrong, child, trial);
+    await wrong.before?.(child, trial);
+    if (trial.isDown) return;
+    const said = verdictOf(await trial.prepare(child, wrong.presented(child, trial)));
+    scene.check(wrong.clause, said !== 'PREPARED', `${wrong.title}: it answers ${said}`);
+  }
+
+  /** Only the refused handle is used up, so the child's own one must prepare afterwards. */
+  private async presentRefused(child: IssuedChild): Promise<void> {
+    const { trial, scene } = this;
+    if (
+      this.monitor.of(child).askedAt !== undefined ||
+      this.scene.faults.length > 0 ||
+      lackOf(trial, ['world.reserve']) !== null
+    )
+      return;
+    await this.stage(child);
+    const refusal = trial.script('world.reserve', { kind: 'refused', final: true }, Infinity, child.compositeId);
+    this.isSettling = true;
+    try {
+      const said = verdictOf(await trial.prepare(scene.anotherHandle(child)));
+      scene.check('CEF-PRE-07', said !== 'PREPARED', `the provider refuses to reserve, and it answers ${said}`);
+    } finally {
+      this.isSettling = false;
+      refusal.end();
+    }
+  }
+
+  /** Neither the handle of `owner` nor a forged copy of it is about `to`, so neither message uses it up. */
+  private async tellWithForeign(owner: IssuedChild, to: IssuedChild): Promise<void> {
+    if (this.monitor.of(owner).askedAt !== undefined || owner.compositeId === to.compositeId) return;
+    const { compositeId, compositeDigest, childId } = to;
+    for (const handle of [owner.handle, { ...owner.handle, compositeId, compositeDigest, childId }])
+      if (!this.trial.isDown) await this.trial.commit(to, { handle });
+  }
+
+  private async advance(ms: number): Promise<void> {
+    await this.trial.advance(ms);
+    if (!this.trial.isDown) await this.trial.advance(0);
+    if (ms > 0 && !this.trial.isDown) for (const child of this.children) this.monitor.advanced(child, ms);
+  }
+
+  /** Long times pass while the sink is down, where they cost no retries. The provider forgets keys after a day. */
+  private async stop(how: 'kill' | 'shutdown', ms: number): Promise<void> {
+    const { trial } = this;
+    if (trial.cannotCrash !== null) return;
+    await (how === 'kill' ? trial.crash() : trial.shutdown());
+    this.wasKilled = true;
+    await trial.pass(ms);
+    if (ms > DAY_MS) trial.service.world.forgetKeys();
+    await trial.restart();
+  }
+
+  private get isSerial(): boolean {
+    return lackOf(this.trial, ['concurrency']) !== null;
+  }
+
+  /** A sink may also serve the second request after the prepare: then the promise came first. */
+  private async prepareAndMeanwhile(child: IssuedChild, what: 'revoke' | 'stage another act'): Promise<void> {
+    const { trial, monitor } = this;
+    const history = monitor.of(child);
+    const isFirst = this.siblings(child).every((each) => monitor.of(each).askedAt === undefined);
+    if (this.isSerial || !isFirst || (what === 'revoke' && trial.capabilities.revocation !== true)) return;
+    await this.stage(child);
+    const held = trial.script('world.reserve', { kind: 'held back' }, 1, child.compositeId);
+    let wasRevoked = false;
+    const first = () => monitor.prepare(child, { isAlone: false });
+    await this.whileHeld(held, first, async (overtake) => {
+      if (held.reached === 0 || trial.isDown || history.mayHavePromised || history.promisedAt !== undefined) return;
+      if (what !== 'revoke') this.staged.delete(child);
+      await overtake(() =>
+        what === 'revoke' ? this.aside({ do: what, child: 0 }, child) : trial.stage(child, elsewhere(child)),
+      );
+      wasRevoked = history.isRevoked;
+    });
+    if (wasRevoked && history.promisedAt !== undefined)
+      this.scene.check('CEF-PRE-11', false, `revoked before anything was reserved, ${child.childId} gets PREPARED`);
+  }
+
+  private async overlap({ first, at, others }: ScenarioStep & { readonly do: 'overlap' }): Promise<void> {
+    const { trial } = this;
+    if (this.isSerial) return this.send(first);
+    for (const each of [first, ...others]) if (each.do === 'prepare') await this.stage(this.child(each.child));
+    /** The trace has an answer of the log when it is made. One that ends HOLD must not be there before the sink has it. */
+    const kind = first.do === 'tell' && at === 'log.read' ? 'held back' : 'reply held back';
+    const held = trial.script(at, { kind }, 1, this.child(first.child).compositeId);
+    const send = (message: Message) => () => this.send(message, { isAlone: false });
+    await this.whileHeld(held, send(first), async (overtake) => {
+      for (const other of others) {
+        if (trial.isDown) break;
+        /** The properties take a decision that one child has read for known to all, also to one that waits for an older answer. */
+        const to = this.child(other.child);
+        const isDue = (this.monitor.of(to).promisedAt ?? Infinity) + to.ttlMs <= trial.now();
+        const mayDecide = other.do === 'decide' || (other.do === 'tell' && other.value === 'ABORT') || isDue;
+        if (first.do === 'prepare' && at === 'log.read' && mayDecide) continue;
+        await overtake(other.do === 'decide' ? () => this.take(other) : send(other));
+      }
+    });
+  }
+
+  /** Runs `meanwhile` once `first` has come to the call that is held, or has ended. Ends when all requests have. */
+  private async whileHeld(
+    held: Rule,
+    first: Request,
+    meanwhile: (overtake: (request: Request) => Promise<unknown>) => Promise<void>,
+  ): Promise<void> {
+    const reached = new Promise<void>((resolve) => {
+      held.whenReached = resolve;
+    });
+    const open = [this.unlessKilled(first)];
+    try {
+      await Promise.race([reached, ...open]);
+      await meanwhile((request) => {
+        open.push(this.unlessKilled(request));
+        return Promise.race([open.at(-1), sleep(OVERTAKING_MS)]);
+      });
+    } finally {
+      held.end();
+      await Promise.allSettled(open);
+    }
+    await Promise.all(open);
+  }
+
+  /** A post that is owed waits neither for the log nor, if `stuck` is given, for the posts of another composite. */
+  private async postsDespite(stuck?: IssuedChild): Promise<void> {
+    const { trial, monitor } = this;
+    this.isSettling = true;
+    this.heal();
+    if (stuck === undefined) await this.take({ do: 'log away' });
+    else
+      this.scene.faults.push(
+        trial.script('world.post', { kind: 'refused', final: false }, Infinity, stuck.compositeId),
+      );
+    const others = this.children.filter(({ compositeId }) => compositeId !== stuck?.compositeId);
+    const posting = async (among: readonly IssuedChild[]): Promise<readonly IssuedChild[]> => {
+      await this.lives();
+      await this.look(among);
+      return among.filter((child) => monitor.of(child).state === 'POSTING');
+    };
+    const owing = await posting(others);
+    if (owing.length > 0) await trial.until(async () => (await posting(owing)).length === 0);
+    const [clause, why] = stuck
+      ? (['CEF-PRE-19', 'another post is refused'] as const)
+      : (['CEF-HLD-01', 'the log is away'] as const);
+    for (const { childId } of await posting(owing))
+      this.scene.check(clause, false, `the provider answers, ${why}, and an hour later ${childId} is still POSTING`);
+    this.heal();
+    this.isSettling = false;
+  }
+
+  /** The sink has to come to every end by itself. Only a promise whose timer is far away is decided and told. */
+  private async settle(): Promise<void> {
+    const { trial, monitor } = this;
+    this.isSettling = true;
+    this.heal();
+    await this.lives();
+    await this.look(this.children);
+    let last = trial.now();
+    for (const child of this.children.filter((each) => OPEN.includes(monitor.of(each).state))) {
+      const { state, promisedAt = trial.now() } = monitor.of(child);
+      if (state === 'POSTING') continue;
+      const due = promisedAt + child.ttlMs;
+      if (due - trial.now() <= MAX_ADVANCE_MS) last = Math.max(last, due);
+      else {
+        this.decide(child, 'COMMIT');
+        await (trial.decide(child, 'ABORT') === 'COMMIT' ? trial.commit(child) : trial.abort(child));
+      }
+    }
+    await trial.advance(last - trial.now());
+    const isDone = async (): Promise<boolean> => {
+      await this.lives();
+      await this.look(this.children.filter((child) => OPEN.includes(monitor.of(child).state)));
+      return this.children.every((child) => !OPEN.includes(monitor.of(child).state)) && this.isDone();
+    };
+    if (!(await isDone())) await trial.until(isDone);
+    /** Without `retryMs` a sink in HOLD may ask the log only once per TTL. */
+    const held = this.children.filter((child) => monitor.of(child).state === 'HOLD');
+    if (held.length > 0 && trial.capabilities.retryMs === undefined) {
+      await trial.advance(Math.max(...held.map(({ ttlMs }) => ttlMs)));
+      if (!(await isDone())) await trial.until(isDone);
+    }
+    await trial.tryTo('sink.effects', {});
+    await this.look(this.children);
+    for (const child of this.children) await this.ended(child);
+    const reported = new Set(trial.failures.map(({ clause }) => clause));
+    for (const { label, saw } of this.breaches)
+      if (isRule(label) && !reported.has(label)) this.scene.check(label, false, saw);
+    for (const child of this.children) monitor.settled(child);
+    this.isSettling = false;
+  }
+}

@@ -1,0 +1,18 @@
+/** What a sink reports itself (`sink.effects`, `sink.reservations`), if its effects can be seen in no other way. */
+
+import type { Incarnations } from '../../../harness/process/incarnations.ts';
+import type { SinkMethods } from '../../../kit/contract/sink-methods.ts';
+import type { Eyes } from './eyes.ts';
+
+/** Undefined if it does not answer these methods. */
+export async function ownReport(sink: Incarnations<SinkMethods>): Promise<Eyes | undefined> {
+  const first = await sink.ask('sink.effects', {});
+  if (first.kind !== 'answered') return undefined;
+  return {
+    name: 'its own report',
+    settleMs: 0,
+    effects: async () => (await sink.mustAnswer('sink.effects', {})).effects,
+    reservations: async () => (await sink.mustAnswer('sink.reservations', {})).reservations,
+    end: () => Promise.resolve(),
+  };
+}

@@ -1,0 +1,31 @@
+/**
+ * A probe of the real system behind a sink. It says what has taken effect and what is reserved, after the settle time
+ * that it declares, and tries to take what is reserved.
+ */
+
+import type { IssuedChild } from '../../../harness/played/issuer.ts';
+import { ProbeProcess } from '../../../harness/process/probe-process.ts';
+import { PROBE_METHODS } from '../../../kit/contract/probe-methods.ts';
+import type { Eyes, SeenEffect, SeenReservation } from './eyes.ts';
+
+export async function openProbe(command: string, dataDir: string, patienceMs: number): Promise<Eyes> {
+  const probe = await ProbeProcess.start(PROBE_METHODS, command, dataDir, patienceMs);
+  const { name, settleMs, claims } = await probe.ask('probe.describe', {}).catch(async (error: unknown) => {
+    await probe.end();
+    throw error;
+  });
+  return {
+    name: `the probe "${name}"`,
+    settleMs,
+    effects: async (): Promise<readonly SeenEffect[]> => (await probe.ask('probe.effects', {})).effects,
+    reservations: async (): Promise<readonly SeenReservation[]> =>
+      (await probe.ask('probe.reservations', {})).reservations,
+    ...(claims === true
+      ? {
+          claim: async ({ compositeId, childId, act }: IssuedChild) =>
+            (await probe.ask('probe.claim', { compositeId, childId, act })).claimed,
+        }
+      : {}),
+    end: () => probe.end(),
+  };
+}

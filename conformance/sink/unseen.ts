@@ -1,0 +1,31 @@
+/** What the suite cannot see of a sink, and what the harness put in the place of something real. */
+
+import { WITHOUT_POWER_LOSS } from '../../harness/power/coverage.ts';
+import type { SummaryQuestion } from '../../harness/role.ts';
+import type { Capabilities } from '../../kit/contract/sink-methods.ts';
+
+export function unseenAt(
+  { world, reservesAt, compensation }: Capabilities,
+  sight: string | null,
+  { isDriven, probe }: SummaryQuestion,
+): readonly string[] {
+  const isWorld = world === true;
+  return [
+    'replaced: coordinator, decision log and network',
+    ...(isWorld
+      ? ['replaced: the provider (effects are seen where the sink calls world.*)']
+      : [
+          sight === null
+            ? 'effects: it has no capability world, no probe was given, and it has no sink.effects'
+            : `effects but by ${sight}`,
+          'a reply of the provider that is lost, and a crash at a named point of a post: it does not call world.*',
+        ]),
+    ...(isWorld && probe !== undefined ? ['the probe was not asked: it calls world.*'] : []),
+    isDriven
+      ? 'replaced: the clock'
+      : 'what takes longer than seconds: it has no virtual clock, so promises were short',
+    WITHOUT_POWER_LOSS,
+    ...(reservesAt === 'sink' ? ['it keeps reservations itself: they could not be seen'] : []),
+    ...(compensation ? [] : ['the handle of a compensation (CEF-CMP-04): it has no capability compensation']),
+  ];
+}

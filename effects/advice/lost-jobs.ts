@@ -1,0 +1,106 @@
+/** Why the work of a queued job is not done, or is done only in part. Each function returns undefined unless it sees its pattern. */
+import { faultNamed } from '../../harness/search/faults.ts';
+import { type CallEvent, isUnclear } from '../history/events.ts';
+import { type Delivery, isJobCall, isWorkerCrash, isWorkerRestart } from '../history/jobs.ts';
+import { doneAt, sentAt, timeOf } from '../history/time.ts';
+import type { FailureContext } from './failure-context.ts';
+import type { Explanation } from './finding.ts';
+import { advise } from './reasons.ts';
+
+/** The rules that a job breaks by not being done. */
+const CAN_BE_LOST = [
+  'SAGA-SUCCESS',
+  'SAGA-LEAK',
+  'EFFECT-ACK',
+  'EFFECT-BOOKS',
+  'EFFECT-ALL-OR-NONE',
+  'EFFECT-INVARIANT',
+];
+
+export function whyJobIsUndone(failure: FailureContext, deliveries: readonly Delivery[]): Explanation | undefined {
+  const { spec, finding, calls, events } = failure;
+  if (spec.worker === undefined || !CAN_BE_LOST.includes(finding.rule)) return undefined;
+  const last = deliveries.toSorted((a, b) => beginningOf(a) - beginningOf(b)).at(-1);
+  if (last !== undefined)
+    return takenBeforeCommit(failure, last) ?? lostAtKill(failure, last) ?? droppedAfterError(failure, last);
+  const hasFault = events.some((event) =>
+    event.type === 'call' ? event.fault !== null : event.type === 'note' && event.isInjection,
+  );
+  const couldBeSeen = finding.isAtProvider === true && !calls.some(({ verb }) => verb !== null);
+  return failure.isMissing && couldBeSeen && !hasFault ? advise('job/never-begun', {}) : undefined;
+}
+
+function beginningOf({ taken, calls }: Delivery): number {
+  const first = taken ?? calls[0];
+  return first === undefined ? 0 : sentAt(first);
+}
+
+const tookText = ({ taken }: Delivery, failure: FailureContext): string =>
+  `the worker took the job${taken === undefined ? '' : ` by ${failure.quote(taken)}`}`;
+
+/** The worker has read for its job while a write of the request was held, and has done nothing since. */
+function takenBeforeCommit(failure: FailureContext, delivery: Delivery): Explanation | undefined {
+  /** What follows the acknowledgement is upkeep of the queue. */
+  const end = delivery.acknowledged === undefined ? -1 : delivery.calls.indexOf(delivery.acknowledged);
+  const work = end < 0 ? delivery.calls : delivery.calls.slice(0, end + 1);
+  const lastJobCall = work.at(-1);
+  if (lastJobCall === undefined || failure.calls.some(({ fault }) => fault !== null)) return undefined;
+  const isHeldWrite = (call: CallEvent) =>
+    call.worker === undefined &&
+    call.isStatement === true &&
+    call.access?.kind !== 'read' &&
+    sentAt(call) < doneAt(lastJobCall) &&
+    doneAt(lastJobCall) < timeOf(call);
+  const held = failure.calls.find(isHeldWrite);
+  const read = work.findLast(({ access }) => access?.kind === 'read');
+  if (held === undefined || read === undefined) return undefined;
+  const producer = failure.name(failure.laneOf(held));
+  const seen = `${tookText(delivery, failure)} and ${failure.describe(read)} before ${producer} ran ${failure.quote(held)}; the job did not come again`;
+  return { ...advise('job/before-commit', { seen }), culprits: [read] };
+}
+
+/** The worker has died with the job, and no start has worked on it since. */
+function lostAtKill(failure: FailureContext, delivery: Delivery): Explanation | undefined {
+  const { taken, acknowledged, calls } = delivery;
+  const crash = failure.events.findLast(isWorkerCrash);
+  if (crash === undefined) return undefined;
+  const restart = failure.events.find((event) => isWorkerRestart(event) && timeOf(event) > timeOf(crash));
+  const isAfterRestart = (call: CallEvent) => restart !== undefined && timeOf(call) > timeOf(restart);
+  /** What the worker sent just before its end may have been read after it. */
+  const lastCall = [taken ?? [], calls].flat().findLast((call) => timeOf(call) <= timeOf(crash));
+  if (lastCall === undefined || calls.some(isAfterRestart)) return undefined;
+  const died = `it ${lastCall.fault !== null && faultNamed(lastCall.fault).kills ? 'was killed' : 'ended'} at ${failure.quote(lastCall)}`;
+  const notAgain = 'and the job was not delivered again';
+  if (acknowledged === undefined) {
+    const seen = `${tookText(delivery, failure)}; ${died}, ${notAgain}`;
+    return { ...advise('job/not-redelivered', { seen }), culprits: [lastCall] };
+  }
+  const removed =
+    acknowledged === taken ? ', which removes it from the queue' : `, and removed it by ${failure.quote(acknowledged)}`;
+  const seen = `${tookText(delivery, failure)}${removed}, before its work was done; ${died}, ${notAgain}`;
+  return { ...advise('job/removed-early', { seen }), culprits: [acknowledged] };
+}
+
+/** The worker's one try of a call has failed, and it has never made that call again. */
+function droppedAfterError(failure: FailureContext, delivery: Delivery): Explanation | undefined {
+  const { acknowledged, calls } = delivery;
+  const failed = calls.findLast((call) => call.fault !== null && isUnclear(call));
+  if (failed === undefined || !failure.isMissing || failure.hasChanged(failed)) return undefined;
+  const tries = failure.calls.filter((call) => isJobCall(call) && call.label === failed.label);
+  const hasBookedIt = failure.writes.some((write) => timeOf(write) > timeOf(failed));
+  if (tries.length > 1 || hasBookedIt) return undefined;
+  const acknowledgement = acknowledged === undefined ? '' : `, acknowledged it by ${failure.quote(acknowledged)},`;
+  const seen = `${tookText(delivery, failure)}, ${failure.describe(failed)}${acknowledgement} and did not try again`;
+  return { ...advise('job/dropped', { seen }), culprits: [acknowledged ?? failed] };
+}
+
+/** For the trace: what each statement that takes or acknowledges a job does. */
+export function jobStepsOf(deliveries: readonly Delivery[]): ReadonlyMap<CallEvent, string> {
+  const steps = new Map<CallEvent, string>();
+  for (const { taken, acknowledged } of deliveries) {
+    if (acknowledged !== undefined) steps.set(acknowledged, 'acknowledges the job');
+    if (taken !== undefined)
+      steps.set(taken, taken === acknowledged ? 'takes the job, and removes it' : 'takes the job');
+  }
+  return steps;
+}

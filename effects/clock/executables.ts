@@ -1,0 +1,36 @@
+/** Which programs take their time from the kernel, and not from the C library. Their ELF headers tell. */
+import { closeSync, openSync, readSync } from 'node:fs';
+import { attempt } from '../../io/launch/tree.ts';
+
+const PT_INTERP = 3;
+const HEAD_BYTES = 4_096;
+
+/** What only loads a program: esbuild for tsx, ldconfig for Python's ctypes, and the harness's own script for a service's tools. */
+export const isLoader = (path: string): boolean => /\/(esbuild|ldconfig(\.real)?|site-\w+\/tools-[\w-]+)$/.test(path);
+
+/** Undefined if nothing in the file keeps it from following the clock. */
+export function whyDeaf(path: string, isInterpreter = false): string | undefined {
+  const file = attempt(() => openSync(path, 'r'));
+  if (file === undefined) return undefined;
+  const at = (position: bigint) => {
+    const bytes = Buffer.alloc(HEAD_BYTES);
+    readSync(file, bytes, 0, HEAD_BYTES, position);
+    return bytes;
+  };
+  const why = attempt(() => {
+    const head = at(0n);
+    const interpreter = /^#! *(\S+)/.exec(head.toString('latin1'))?.[1];
+    if (interpreter !== undefined && !isInterpreter) return whyDeaf(interpreter, true);
+    if (head.toString('latin1', 1, 4) !== 'ELF') return undefined;
+    if (head[4] !== 2) return 'it is a 32-bit program';
+    const namesHeader = at(head.readBigUInt64LE(40) + BigInt(head.readUInt16LE(58) * head.readUInt16LE(62)));
+    if (at(namesHeader.readBigUInt64LE(24)).includes('.go.buildinfo\0')) return 'it is written in Go';
+    const segments = at(head.readBigUInt64LE(32));
+    const types = Array.from({ length: head.readUInt16LE(56) }, (_, n) =>
+      segments.readUInt32LE(n * head.readUInt16LE(54)),
+    );
+    return types.includes(PT_INTERP) ? undefined : 'it is linked statically';
+  });
+  closeSync(file);
+  return why;
+}

@@ -1,0 +1,252 @@
+/** The processes on one clock: waits until all are at rest, and after a jump wakes their threads in the order of their deadlines. */
+import { breathe, preciseTime, sleep } from '../../io/clock.ts';
+import { procFile } from '../../io/launch/tree.ts';
+import { DAY, SECOND } from '../file/lengths.ts';
+import type { SharedClock, Sleep } from './shared-clock.ts';
+import { Strays } from './strays.ts';
+import { isAwake, Thread, threadIdsOf } from './threads.ts';
+
+/** Processes that keep waking each other for so many looks are as much at rest as they get. */
+const MAX_LOOKS = 400;
+/** A thread that sleeps on for so long after its deadline has left that wait, or needs a lock in order to leave it. */
+const OVERDUE_MS = 200;
+/** Deadlines that are so close have no order that a program could rely on. */
+const SAME_MOMENT_MS = 5;
+/** A wait past the library is held against a program if so much time passes during it. */
+const UNSEEN_WAIT_MS = 5 * SECOND;
+/** Turns of the event loop in which the harness accepts, reads and passes on what a process has sent. */
+const PASSING_TURNS = 4;
+/** A woken thread is usually asleep again within so long. After that, the harness leaves it the processor. */
+const SPIN_MS = 0.5;
+/** The servers that the harness starts. Their timers end the waits of their clients, as that of a blocking pop does. */
+const STORE = /^(postgres|mariadbd|mysqld|redis-server)\n/;
+/** No client waits for the timers of these processes, and waking them at every step would take much of a search. */
+const HOUSEKEEPING = /^postgres: (checkpointer|background writer|walwriter|(autovacuum|logical replication) launcher)/;
+
+interface Watched {
+  readonly thread: Thread;
+  /** Changes whenever the thread has done something. */
+  activity: string;
+  /** The offset of the clock when it last did. */
+  activeAtOffset: number;
+  sleep: Sleep | undefined;
+  isWaitExamined: boolean;
+}
+
+interface Follower {
+  readonly threads: Map<number, Watched>;
+  /** Undefined until it is known that the process has loaded its program. */
+  isStore?: boolean;
+  /** It is not watched any more. */
+  isHousekeeping?: boolean;
+}
+
+type Sleeper = Sleep & { readonly thread: Thread; readonly isOfStore: boolean };
+
+export class Followers {
+  readonly clock: SharedClock;
+  /** The first deadline of a sleeper at the last rest. */
+  nextDeadline = Infinity;
+  private readonly strays: Strays;
+  private readonly processes = new Map<number, Follower>();
+  private readonly overdue = new Set<number>();
+  /** The number of the clock's changes of which the sleepers have been told. */
+  private toldChanges = 0;
+  /** Resolves when the sleepers have been woken after the latest jump. */
+  private waking: Promise<unknown> | undefined;
+  private reminder: NodeJS.Timeout | undefined;
+
+  constructor(clock: SharedClock) {
+    this.clock = clock;
+    this.strays = new Strays(clock);
+  }
+
+  /** Why time cannot be said to pass for all of them. */
+  get whyNot(): string | undefined {
+    this.addNewProcesses();
+    return this.clock.whyNot ?? this.strays.first;
+  }
+
+  add(pid: number | undefined): void {
+    if (pid !== undefined && !this.processes.has(pid)) this.processes.set(pid, { threads: new Map() });
+  }
+
+  /**
+   * Resolves when every thread sleeps, none is due, and none has run between two looks. So a slow machine takes longer, and
+   * sees the same. False if a thread was still at work when `isOver` said so.
+   */
+  async rest(isOver: () => boolean): Promise<boolean> {
+    await this.waking;
+    if (this.toldChanges !== this.clock.changes) {
+      this.toldChanges = this.clock.changes;
+      this.waking = this.wakeInOrder(isOver);
+      await this.waking;
+    }
+    if (!(await this.settle(() => this.clock.now, isOver))) return false;
+    this.nextDeadline = Math.min(...this.sleepers.map(({ deadline }) => deadline));
+    this.lookForStrays();
+    return true;
+  }
+
+  close(): void {
+    clearTimeout(this.reminder);
+    for (const { threads } of this.processes.values()) for (const { thread } of threads.values()) thread.close();
+    this.processes.clear();
+    this.clock.close();
+  }
+
+  /** As they were at the last look. */
+  private get sleepers(): readonly Sleeper[] {
+    return [...this.processes.values()].flatMap(({ threads, isStore = false }) =>
+      [...threads.values()].flatMap(({ thread, sleep }) => (sleep ? { ...sleep, thread, isOfStore: isStore } : [])),
+    );
+  }
+
+  /**
+   * One jump may pass several deadlines, such as that of a worker's sleep and that of its watchdog. So the sleepers that are due
+   * are woken one moment after another, and each finishes its work before the next notices the jump. The stores come first.
+   */
+  private async wakeInOrder(isOver: () => boolean): Promise<void> {
+    const { clock } = this;
+    const { now } = clock;
+    const sleepers = this.sleepers.filter(({ wakesItself }) => !wakesItself);
+    const isFirst = ({ deadline, keepsTimers, isOfStore }: Sleeper) => (deadline <= now ? isOfStore : keepsTimers);
+    this.remindLater(sleepers.filter(({ deadline }) => deadline > now));
+    const due = sleepers.filter(({ deadline, isOfStore }) => deadline <= now && !isOfStore);
+    const groups = [sleepers.filter(isFirst), ...byMoment(due)];
+    for (const [index, group] of groups.entries()) {
+      const stillAsleep = this.stillAsleepOf(group);
+      if (stillAsleep.length === 0) continue;
+      await clock.waker.wake(stillAsleep);
+      if (index < groups.length - 1) await this.settle(() => -Infinity, isOver);
+    }
+  }
+
+  /** One jump is mostly followed by another, so those that are not due hear of it only when the first of their deadlines comes. */
+  private remindLater(sleepers: readonly Sleeper[]): void {
+    const { clock } = this;
+    clearTimeout(this.reminder);
+    if (sleepers.length === 0) return;
+    const leftMs = Math.min(DAY, ...sleepers.map(({ deadline }) => deadline - clock.now));
+    this.reminder = setTimeout(() => void clock.waker.wake(this.stillAsleepOf(sleepers)), leftMs).unref();
+  }
+
+  /**
+   * Since the last look a thread may have left its wait. One that was killed has left its deadline behind, and the signal would end
+   * a process that has got its id since.
+   */
+  private stillAsleepOf(sleepers: readonly Sleeper[]): readonly Thread[] {
+    const isAsleep = (thread: Thread) => this.clock.sleepOf(thread.tid) !== undefined && thread.state !== 'Z';
+    return sleepers.map(({ thread }) => thread).filter(isAsleep);
+  }
+
+  /** Looks until nothing has happened between two looks. A sleeper whose deadline is not after `dueAt` must first wake. */
+  private async settle(dueAt: () => number, isOver: () => boolean): Promise<boolean> {
+    for (let looks = 0; looks < MAX_LOOKS; looks++) {
+      for (let turn = 0; turn < PASSING_TURNS; turn++) await breathe();
+      const hasAnyRun = isOver() ? undefined : await this.look(dueAt, isOver);
+      if (hasAnyRun === undefined) return false;
+      if (!hasAnyRun) break;
+    }
+    return true;
+  }
+
+  /** Waits for each thread to sleep, and returns whether one has run since the last look. Undefined if `isOver` came first. */
+  private async look(dueAt: () => number, isOver: () => boolean): Promise<boolean | undefined> {
+    let hasAnyRun = false;
+    this.addNewProcesses();
+    for (const [pid, { threads, isHousekeeping }] of this.processes) {
+      if (isHousekeeping) continue;
+      /** Only a process that has run can have new threads. */
+      let hasRun = threads.size === 0 && this.listThreads(pid, threads);
+      for (const watched of threads.values()) {
+        if (!(await this.awaitAsleep(watched, dueAt, isOver))) return undefined;
+        if (!this.noteActivity(watched)) continue;
+        hasRun = true;
+        for (const child of watched.thread.children) this.add(child);
+      }
+      if (hasRun) this.listThreads(pid, threads);
+      if (threads.size === 0) this.processes.delete(pid);
+      hasAnyRun ||= hasRun;
+    }
+    return hasAnyRun;
+  }
+
+  /** Returns whether the process has any thread. */
+  private listThreads(pid: number, threads: Map<number, Watched>): boolean {
+    const tids = threadIdsOf(pid);
+    for (const [tid, { thread }] of threads) {
+      if (tids.includes(tid)) continue;
+      thread.close();
+      threads.delete(tid);
+    }
+    for (const tid of tids.filter((each) => !threads.has(each))) {
+      const unknown = { activity: '', activeAtOffset: 0, sleep: undefined, isWaitExamined: false };
+      threads.set(tid, { thread: new Thread(pid, tid), ...unknown });
+    }
+    return threads.size > 0;
+  }
+
+  /** One that is due and still asleep has missed a jump, and is woken here. */
+  private async awaitAsleep(watched: Watched, dueAt: () => number, isOver: () => boolean): Promise<boolean> {
+    const { thread } = watched;
+    const began = preciseTime();
+    let awakeAt = began;
+    for (;;) {
+      const published = this.clock.sleepOf(thread.tid);
+      const { state } = thread;
+      const mayWake = state !== 'Z' && state !== 'T' && !this.overdue.has(published?.deadline ?? 0);
+      watched.sleep = mayWake ? published : undefined;
+      const deadline = watched.sleep?.deadline ?? Infinity;
+      if (isAwake(state)) awakeAt = preciseTime();
+      else if (deadline > dueAt()) return true;
+      else if (preciseTime() - awakeAt > OVERDUE_MS) this.overdue.add(deadline);
+      else if (!published?.wakesItself) await this.clock.waker.wake([thread]);
+      if (isOver()) return false;
+      await (preciseTime() - began < SPIN_MS ? breathe() : sleep(1));
+    }
+  }
+
+  /** A thread that wakes itself runs all the time, so only a new deadline shows that it has done something. */
+  private noteActivity(watched: Watched): boolean {
+    const activity = watched.sleep?.wakesItself ? String(watched.sleep.deadline) : `${watched.thread.usage} `;
+    if (activity === watched.activity) return false;
+    Object.assign(watched, { activity, activeAtOffset: this.clock.offset, isWaitExamined: false });
+    return true;
+  }
+
+  private lookForStrays(): void {
+    for (const [pid, follower] of this.processes) {
+      const main = follower.threads.get(pid)?.thread;
+      if (follower.isStore === undefined && main !== undefined && this.strays.examineProcess(main)) {
+        follower.isStore = STORE.test(procFile(`${pid}/comm`));
+        follower.isHousekeeping = follower.isStore && HOUSEKEEPING.test(procFile(`${pid}/cmdline`));
+        if (follower.isHousekeeping) {
+          main.close();
+          follower.threads.clear();
+        }
+      }
+      for (const watched of follower.isStore === false ? follower.threads.values() : []) {
+        const hasSleptThroughJump = this.clock.offset - watched.activeAtOffset >= UNSEEN_WAIT_MS;
+        if (watched.sleep !== undefined || watched.isWaitExamined || !hasSleptThroughJump) continue;
+        watched.isWaitExamined = true;
+        this.strays.examineWait(watched.thread);
+      }
+    }
+  }
+
+  private addNewProcesses(): void {
+    for (const pid of this.strays.readReports()) this.add(pid);
+  }
+}
+
+/** The sleepers in groups that are due at one moment, the earliest first. */
+function byMoment(sleepers: readonly Sleeper[]): readonly (readonly Sleeper[])[] {
+  const groups: Sleeper[][] = [];
+  for (const sleeper of sleepers.toSorted((a, b) => a.deadline - b.deadline)) {
+    const group = groups.at(-1);
+    if (group?.[0] !== undefined && sleeper.deadline - group[0].deadline <= SAME_MOMENT_MS) group.push(sleeper);
+    else groups.push([sleeper]);
+  }
+  return groups;
+}

@@ -1,0 +1,90 @@
+/** Finds a process that does not follow the clock: by its program, by its environment, or by a wait that the library does not see. */
+import { existsSync, readlinkSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import { attempt, procFile } from '../../io/launch/tree.ts';
+import { isLoader, whyDeaf } from './executables.ts';
+import type { SharedClock } from './shared-clock.ts';
+import type { Thread } from './threads.ts';
+import { timedCallOf } from './unseen-waits.ts';
+
+const programOf = (pid: number): string | undefined => attempt(() => readlinkSync(`/proc/${pid}/exe`));
+
+/** When the process began, in ticks since the machine did: field 22 of its `stat`, counted from field 3, which follows its name. */
+const startTickOf = (pid: number): number => Number(procFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[22 - 3]);
+
+export class Strays {
+  /** What is wrong with the first that was found. */
+  first: string | undefined;
+  private readonly clock: SharedClock;
+  private readonly examinedPrograms = new Set<string>();
+  private readonly socketTimeouts = new Set<string>();
+
+  constructor(clock: SharedClock) {
+    this.clock = clock;
+  }
+
+  /** Reads what the library has reported since the last call, and returns the processes that have started. */
+  readReports(): readonly number[] {
+    return this.clock.newStarts().flatMap((line) => {
+      const [subject = '', ...fields] = line.split('\t');
+      if (subject === 'timeout') {
+        const [socket = '', isSet] = fields;
+        if (isSet === '1') this.socketTimeouts.add(socket);
+        else this.socketTimeouts.delete(socket);
+        return [];
+      }
+      const [keepsClock, folder = '', searchPath = '', name] = fields;
+      const candidates = name ? searchPath.split(':').map((each) => resolve(folder, each, name)) : [];
+      const program = candidates.find(existsSync);
+      if (program !== undefined) this.examineProgram(program, keepsClock === '1');
+      return this.isForeign(Number(subject)) ? [] : Number(subject);
+    });
+  }
+
+  /**
+   * A program in a PID namespace of its own reports ids that belong to other processes here, and the signal that wakes a thread
+   * would end those. One of ours that is loading a program has no clock for a moment, and reports again when it has one.
+   */
+  private isForeign(pid: number): boolean {
+    const maps = procFile(`${pid}/maps`);
+    /** The maps of another user's process cannot be read. */
+    return maps === '' ? startTickOf(pid) < startTickOf(process.pid) : !this.hasClockIn(maps);
+  }
+
+  /** `maps` has one character for each byte, and the path may have letters of several bytes. */
+  private hasClockIn(maps: string): boolean {
+    return maps.includes(Buffer.from(this.clock.path).toString('latin1'));
+  }
+
+  /** Takes its main thread. False if that has run meanwhile, since it may then be in the middle of loading a program. */
+  examineProcess(main: Thread): boolean {
+    const { pid, usage } = main;
+    const [maps, program] = [procFile(`${pid}/maps`), programOf(pid)];
+    if (program === undefined || maps === '' || main.state !== 'S' || usage !== main.usage) return false;
+    this.examineProgram(program, this.hasClockIn(maps));
+    return true;
+  }
+
+  /** Takes a thread that has published no deadline, and has slept through a long jump. */
+  examineWait(thread: Thread): void {
+    const { usage } = thread;
+    const [call, program] = [timedCallOf(thread, this.socketTimeouts), programOf(thread.pid)];
+    const isStillThere = usage === thread.usage && this.clock.sleepOf(thread.tid) === undefined;
+    if (call === undefined || program === undefined || isLoader(program) || !isStillThere) return;
+    this.found(
+      program,
+      `it waits with a timeout in the system call ${call}, past the functions that the clock replaces`,
+    );
+  }
+
+  private examineProgram(path: string, hasClock: boolean): void {
+    if (isLoader(path) || (hasClock && this.examinedPrograms.has(path))) return;
+    this.examinedPrograms.add(path);
+    const why = whyDeaf(path) ?? (hasClock ? undefined : 'it was started without LD_PRELOAD or FINALITY_CLOCK');
+    if (why !== undefined) this.found(path, why);
+  }
+
+  private found(program: string, why: string): void {
+    this.first ??= `${basename(program)} does not follow the clock: ${why}`;
+  }
+}

@@ -1,0 +1,61 @@
+/** What /proc shows of one thread. A search reads that many thousand times, so the files stay open. */
+import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
+import { attempt, procFile } from '../../io/launch/tree.ts';
+
+const buffer = Buffer.alloc(1_024);
+
+export const threadIdsOf = (pid: number): readonly number[] =>
+  existsSync(`/proc/${pid}`) ? (attempt(() => readdirSync(`/proc/${pid}/task`)) ?? []).map(Number) : [];
+
+/** The state follows the name of the program, which is in brackets and may have any character. */
+const stateIn = (stat: string): string => (stat === '' ? 'Z' : stat.charAt(stat.lastIndexOf(')') + 2));
+
+/** It runs, waits for a processor, or waits for a disk. */
+export const isAwake = (state: string): boolean => state === 'R' || state === 'D';
+
+export const isComputing = (pid: number): boolean =>
+  threadIdsOf(pid).some((tid) => isAwake(stateIn(procFile(`${pid}/task/${tid}/stat`))));
+
+export class Thread {
+  readonly pid: number;
+  readonly tid: number;
+  private readonly files = new Map<string, number | undefined>();
+  /** From then on it counts as gone, since its id may be that of another. */
+  private isClosed = false;
+
+  constructor(pid: number, tid: number) {
+    this.pid = pid;
+    this.tid = tid;
+  }
+
+  /** The letter that `ps` shows: S for asleep, T for stopped, Z also for one that is gone. */
+  get state(): string {
+    return stateIn(this.read('stat'));
+  }
+
+  /** A text that changes whenever the thread has run. Some kernels have no `schedstat`. */
+  get usage(): string {
+    return this.read('schedstat') || procFile(`${this.pid}/task/${this.tid}/status`);
+  }
+
+  get children(): readonly number[] {
+    return (this.read('children').match(/\d+ /g) ?? []).map(Number);
+  }
+
+  close(): void {
+    for (const file of this.files.values()) if (file !== undefined) closeSync(file);
+    this.files.clear();
+    this.isClosed = true;
+  }
+
+  private read(name: string): string {
+    if (!this.files.has(name) && !this.isClosed)
+      this.files.set(
+        name,
+        attempt(() => openSync(`/proc/${this.pid}/task/${this.tid}/${name}`, 'r')),
+      );
+    const file = this.files.get(name);
+    const size = file === undefined ? 0 : (attempt(() => readSync(file, buffer, 0, buffer.length, 0)) ?? 0);
+    return buffer.toString('latin1', 0, size);
+  }
+}

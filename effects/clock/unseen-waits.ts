@@ -1,0 +1,62 @@
+/** Finds a thread that waits with a timeout of which the clock's library knows nothing. /proc shows the system call that it is in. */
+import { readlinkSync } from 'node:fs';
+import { attempt, procFile } from '../../io/launch/tree.ts';
+import type { ThreadId } from './waker.ts';
+
+/** Where a system call has its timeout: always, as a pointer or a number of ms at this index, or in its socket. */
+type Timeout = 'always' | { readonly pointer: number } | { readonly ms: number } | 'read' | 'write';
+
+/** The name, its number on x86-64 and on arm64, and its timeout. */
+const SYSTEM_CALLS: readonly (readonly [string, number, number | undefined, Timeout])[] = [
+  ['nanosleep', 35, 101, 'always'],
+  ['clock_nanosleep', 230, 115, 'always'],
+  ['poll', 7, undefined, { ms: 2 }],
+  ['ppoll', 271, 73, { pointer: 2 }],
+  ['select', 23, undefined, { pointer: 4 }],
+  ['pselect6', 270, 72, { pointer: 4 }],
+  ['epoll_wait', 232, undefined, { ms: 3 }],
+  ['epoll_pwait', 281, 22, { ms: 3 }],
+  ['epoll_pwait2', 441, 441, { pointer: 3 }],
+  ['futex', 202, 98, { pointer: 3 }],
+  ['futex_waitv', 449, 449, { pointer: 3 }],
+  ['rt_sigtimedwait', 128, 137, { pointer: 2 }],
+  ['semtimedop', 220, 192, { pointer: 3 }],
+  ['mq_timedsend', 242, 182, { pointer: 4 }],
+  ['mq_timedreceive', 243, 183, { pointer: 4 }],
+  ['io_getevents', 208, 4, { pointer: 4 }],
+  ['io_pgetevents', 333, 292, { pointer: 4 }],
+  ['io_uring_enter', 426, 426, 'always'],
+  ['read', 0, 63, 'read'],
+  ['readv', 19, 65, 'read'],
+  ['recvfrom', 45, 207, 'read'],
+  ['recvmsg', 47, 212, 'read'],
+  ['recvmmsg', 299, 243, 'read'],
+  ['splice', 275, 76, 'read'],
+  ['write', 1, 64, 'write'],
+  ['writev', 20, 66, 'write'],
+  ['sendto', 44, 206, 'write'],
+  ['sendmsg', 46, 211, 'write'],
+  ['sendmmsg', 307, 269, 'write'],
+  ['sendfile', 40, 71, 'write'],
+  ['connect', 42, 203, 'write'],
+];
+
+/**
+ * The name of the timed system call in which the thread sleeps; undefined if it is in none. `socketTimeouts` has an entry such as
+ * `read socket:[123]` for each timeout of a socket.
+ */
+export function timedCallOf({ pid, tid }: ThreadId, socketTimeouts: ReadonlySet<string>): string | undefined {
+  const [number = '', ...words] = procFile(`${pid}/task/${tid}/syscall`).trim().split(' ');
+  const isCurrent = ([, onX64, onArm64]: (typeof SYSTEM_CALLS)[number]) =>
+    number === String(process.arch === 'arm64' ? onArm64 : onX64);
+  const [name, , , timeout] = SYSTEM_CALLS.find(isCurrent) ?? [];
+  if (timeout === undefined || timeout === 'always') return name;
+  const argument = (index: number) => BigInt(words[index] ?? 0);
+  if (typeof timeout === 'string') {
+    const file = attempt(() => readlinkSync(`/proc/${pid}/fd/${argument(0)}`));
+    return socketTimeouts.has(`${timeout} ${file}`) ? name : undefined;
+  }
+  const isTimed =
+    'pointer' in timeout ? argument(timeout.pointer) !== 0n : BigInt.asIntN(32, argument(timeout.ms)) > 0n;
+  return isTimed ? name : undefined;
+}

@@ -1,0 +1,61 @@
+/** What a store needs of the run, and how it names a statement to it. */
+import type { Socket } from 'node:net';
+import type { FaultName } from '../../harness/search/faults.ts';
+import type { Point } from '../../harness/search/tree.ts';
+import type { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Time } from '../clock/time.ts';
+import type { Lookups } from '../file/lookups.ts';
+import type { Spec } from '../file/spec.ts';
+import type { Event, Exposure, Phase, WorkerName } from '../history/events.ts';
+import type { Arrival } from '../sandbox/callers.ts';
+import type { Site } from '../sandbox/site.ts';
+import type { Kind } from './statements.ts';
+
+export interface Host {
+  readonly spec: Spec;
+  readonly site: Site;
+  readonly schedule: readonly { readonly at: string; readonly fault: FaultName }[];
+  readonly deployment: { readonly credentials: { add(secret: string): void } };
+  readonly lookups: Lookups;
+  readonly root: { readonly points: readonly Point[] } | undefined;
+  readonly incarnation: number;
+  readonly time: Time | undefined;
+  readonly phase: Phase | undefined;
+  /** Faults are being tried. */
+  readonly isTrying: boolean;
+  /** Statements are recorded although no faults are tried, as those of an earlier action are. */
+  readonly isRecordingStatements: boolean;
+  exposureAt(place: string, faults: readonly FaultName[]): Exposure;
+  scrubbed(text: string): string;
+  helper(name: string, command: string, values: undefined, patience: number): Promise<string>;
+  /** Awaited before a statement is let through. A race may hold it there. */
+  meet(arrival: Arrival): Promise<void>;
+  readonly workers: { ownerOf(socket: Socket): WorkerName | undefined };
+  readonly polls: {
+    noticeCall(place: string): void;
+    noticeCommit(fingerprint: string): void;
+    isKnownPoll(fingerprint: string): boolean;
+    /** The worker is running, and no job can have been queued yet. */
+    readonly isLearningRoutine: boolean;
+    learnRoutine(placeOrFingerprint: string): void;
+    isRoutine(placeOrFingerprint: string): boolean;
+  };
+  faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
+  record(event: Event): void;
+  refuse(error: CouldNotRun): void;
+  disturbed(ms: number): void;
+  /** Kills that worker, or else the process that serves. */
+  killCaller(worker: WorkerName | undefined): Promise<void>;
+}
+
+/** A statement as a fault point. `call` names it in a schedule, and `label` in a report. */
+export interface Named {
+  readonly call: string;
+  readonly label: string;
+  readonly kind: Kind;
+  readonly tables: readonly string[];
+  /** Of a commit: the fingerprint of the transaction that it ends. */
+  readonly transaction?: string;
+  /** Outside a transaction, a rival can also meet it between its work and its commit. */
+  readonly commit?: Pick<Named, 'call' | 'label'>;
+}

@@ -1,0 +1,137 @@
+/** MariaDB, and the protocol of MySQL. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Engine } from './engine.ts';
+import { copyDatabase, copyRows, quoted, UNCHECKED } from './mysql-copy.ts';
+import { askForTls, passMysql } from './mysql-wire.ts';
+import { START_MS } from './premises.ts';
+
+/** Nothing of it needs to survive a crash of the server. */
+const SETTINGS = ['--innodb-flush-log-at-trx-commit=0', '--innodb-log-file-size=8M', '--innodb-buffer-pool-size=32M'];
+
+/** Neither a busy machine nor a jump of the clock must cost the program or the harness a connection. */
+const PATIENCE = [
+  '--connect-timeout=600',
+  ...['wait', 'net-read', 'net-write'].map((name) => `--${name}-timeout=31536000`),
+  '--max-connections=400',
+];
+
+/** An anonymous login at localhost would outrank one for any host. */
+const loginsOf = (user: string): readonly string[] => [`${user}@'%'`, `${user}@localhost`];
+
+/** A login has no comment, so its mark is a right on this database, which does not exist. */
+const SETUP_MARK = 'finality_setup';
+
+/** MariaDB and MySQL have the variables in different schemas. Those of transaction ids move with every write. */
+const CENSUS = [
+  "select concat('the login ', user) as name, u.* from mysql.user u",
+  "select concat('the login ', user) as name, host, md5(priv) from mysql.global_priv",
+  "select concat('the membership of ', user, ' in ', role) as name, host, admin_option from mysql.roles_mapping",
+  "select concat('a right of ', grantee, ' on ', table_schema) as name, privilege_type, is_grantable from information_schema.schema_privileges",
+  "select concat('a right of ', grantee, ' on ', table_schema) as name, table_name, privilege_type from information_schema.table_privileges",
+  "select concat('the database ', schema_name) as name, default_collation_name from information_schema.schemata",
+  "select concat('the plugin ', plugin_name) as name, plugin_status from information_schema.plugins",
+  ...['information_schema', 'performance_schema'].map(
+    (schema) => `select concat('the setting ', lower(variable_name)) as name, variable_value
+      from ${schema}.global_variables where lower(variable_name) not like 'gtid%'`,
+  ),
+];
+
+export const MYSQL: Engine = {
+  scheme: 'mysql',
+  port: 3306,
+  folders: () => ['/usr/sbin', '/usr/libexec'],
+  async start({ folder, password, start, run }) {
+    const [path, first] = [join(folder, 'socket'), join(folder, 'first.sql')];
+    const common = ['--no-defaults', `--datadir=${join(folder, 'data')}`, ...SETTINGS];
+    writeFileSync(first, `alter user root@localhost identified by '${password}';\n`);
+    await run('mariadb-install-db', [...common, '--auth-root-authentication-method=normal', '--skip-test-db']);
+    const own = [`--socket=${path}`, '--skip-networking', `--init-file=${first}`, '--character-set-server=utf8mb4'];
+    return {
+      server: start('mariadbd', [...common, ...own, ...PATIENCE]),
+      account: { address: { path }, user: 'root', password },
+    };
+  },
+  stopSignal: 'SIGKILL',
+  async connect({ address, user, password, tls }, database) {
+    const { createConnection } = await import('mysql2/promise').catch(() =>
+      Promise.reject(
+        new CouldNotRun('adapter', 'a database of the kind mysql needs the package mysql2: npm install mysql2'),
+      ),
+    );
+    const where = 'path' in address ? { socketPath: address.path } : address;
+    const ssl = tls && { ssl: { ...Object(tls), verifyIdentity: tls.checkServerIdentity === undefined } };
+    const login = { user, password, ...(database && { database }) };
+    const connection = await createConnection({
+      ...where,
+      ...login,
+      ...ssl,
+      connectTimeout: START_MS,
+      supportBigNumbers: true,
+    });
+    connection.on('error', () => {});
+    return {
+      async rows(sql) {
+        const [rows] = await connection.query(sql);
+        return Array.isArray(rows) ? (rows as Record<string, unknown>[]) : [];
+      },
+      close: async () => connection.destroy(),
+    };
+  },
+  socketAt: (path) => path,
+  askForTls,
+  databases: "select schema_name as name from information_schema.schemata where schema_name <> 'information_schema'",
+  logins: 'select user as name from mysql.user',
+  loginsInUse: `select substring_index(substr(grantee, 2), '''@', 1) as name from (
+    select grantee, '' as db from information_schema.user_privileges where privilege_type <> 'USAGE'
+    union select grantee, table_schema from information_schema.schema_privileges
+    union select grantee, table_schema from information_schema.table_privileges) rights where db not like 'finality%'`,
+  loginsOfSetups: `select user as name from mysql.db where db = '${SETUP_MARK}'`,
+  async markAsOfSetup(admin, user) {
+    for (const { host } of await admin.rows(
+      `select host as host from mysql.user where user = '${MYSQL.escaped(user)}'`,
+    ))
+      await admin.rows(`grant show view on ${SETUP_MARK}.* to ${quoted(user)}${host === '' ? '' : `@${quoted(host)}`}`);
+  },
+  census: CENSUS,
+  claim: (prefix) => `select get_lock('${prefix}', 0)`,
+  claims: (prefix) => `select 1 from information_schema.processlist
+    where is_used_lock('${prefix}') or db like '${prefix}%'`,
+  async addLogin(admin, { user, password }) {
+    for (const login of loginsOf(user)) {
+      await admin.rows(`create user ${login} identified by '${password}'`);
+      await admin.rows(`grant all on ${quoted(`${user}_%`.replaceAll('_', '\\_'))}.* to ${login}`);
+    }
+  },
+  dropLogin: async (admin, user) => void (await admin.rows(`drop user if exists ${loginsOf(user)}`)),
+  denials: ['1044', '1045', '1142', '1143', '1227', '1370', '1419'],
+  creation: (name) => `create database ${name}`,
+  async copy(_, template, name, account) {
+    const link = await MYSQL.connect(account, template);
+    await copyDatabase(link, template, name).finally(() => link.close());
+  },
+  async checksums(link) {
+    const listed = await link.rows("show full tables where table_type in ('BASE TABLE', 'SYSTEM VERSIONED')");
+    const tables = listed.map((row) => quoted(Object.values(row)[0]));
+    const rows = tables.length === 0 ? [] : await link.rows(`checksum table ${tables}`);
+    return new Map(tables.map((table, turn) => [table, String(rows[turn]?.Checksum)]));
+  },
+  copyRows,
+  unguarded: [UNCHECKED, 'set innodb_lock_wait_timeout = 1, lock_wait_timeout = 1'],
+  routines: 'select routine_name as name from information_schema.routines where routine_schema = database()',
+  async drop(admin, name) {
+    const others = `select id from information_schema.processlist where db = '${name}' and id <> connection_id()`;
+    for (const { id } of await admin.rows(others)) await admin.rows(`kill ${id}`).catch(() => {});
+    await admin.rows(`drop database if exists ${name}`);
+  },
+  /** The table of InnoDB's transactions is a cache that stays old while it is polled, so the status is read. */
+  async isBlocked(admin, name) {
+    const waiting = `select 1 from information_schema.processlist where db = '${name}' and state rlike 'User lock|^Waiting.* lock'`;
+    if ((await admin.rows(waiting)).length > 0) return true;
+    const [{ Status = '' } = {}] = await admin.rows('show engine innodb status');
+    return new RegExp(`TRX HAS BEEN WAITING.*\\n.*\`${name}\``).test(String(Status));
+  },
+  escaped: (text) => text.replaceAll('\\', '\\\\').replaceAll("'", "''"),
+  pass: passMysql,
+};

@@ -1,0 +1,155 @@
+/** PostgreSQL, from version 13. */
+import { readdirSync, writeFileSync } from 'node:fs';
+import { dirname, extname, join } from 'node:path';
+import { attempt } from '../../io/launch/tree.ts';
+import { jsonIn } from '../../io/values.ts';
+import type { Engine, Link } from './engine.ts';
+import { askForTls, passPostgres } from './postgres-wire.ts';
+import { START_MS } from './premises.ts';
+
+const DEBIAN = '/usr/lib/postgresql';
+const PORT = 5432;
+/** Nothing of it needs to survive a crash of the server. */
+const SETTINGS = [
+  'listen_addresses=',
+  'fsync=off',
+  'full_page_writes=off',
+  'autovacuum=off',
+  'max_connections=400',
+  'max_prepared_transactions=100',
+  'checkpoint_timeout=1d',
+  'dynamic_shared_memory_type=mmap',
+];
+
+const TABLES = `select format('%I.%I', nspname, relname) as name from pg_class join pg_namespace n on n.oid = relnamespace
+  where relkind = 'r' and nspname !~ '^(pg_|information_schema$)' order by 1`;
+
+const SETUP_MARK = 'made by a setup under finality test effects';
+
+/** Only a superuser may read `pg_authid` and `pg_file_settings`, and `pg_parameter_acl` came with version 15. */
+const CENSUS = [
+  `select 'the login ' || rolname as name, to_jsonb(r) - 'rolconfig' as state from pg_roles r`,
+  `select 'the login ' || rolname as name, md5(rolpassword) from pg_authid`,
+  `select format('the membership of %s in %s', member::regrole, roleid::regrole) as name, admin_option from pg_auth_members`,
+  `select format('the setting %s of %s in %s', split_part(setting, '=', 1), coalesce(nullif(setrole, 0)::regrole::text, 'all logins'),
+    coalesce(datname, 'all databases')) as name, setting
+    from pg_db_role_setting left join pg_database d on d.oid = setdatabase, unnest(setconfig) setting`,
+  `select 'the setting ' || name as name, setting, sourcefile from pg_file_settings`,
+  `select 'the rights on the setting ' || parname as name, paracl from pg_parameter_acl`,
+  `select 'the database ' || datname as name, oid, datdba, datacl, datconnlimit, datallowconn, datistemplate, dattablespace from pg_database`,
+  `select 'the tablespace ' || spcname as name, spcowner, spcacl, spcoptions from pg_tablespace`,
+  `select 'the replication slot ' || slot_name as name from pg_replication_slots where not temporary`,
+];
+
+/** The statements that repeat the settings which `where` selects, for what the expression `target` names. No literal can hold a list. */
+const settings = (target: string, where: string): string => `
+  select case when name ~ '^(search_path|temp_tablespaces|.*_preload_libraries)$'
+    then format('select set_config(%L, %L, true); alter %s set %1$I from current', name, value, ${target})
+    else format('alter %s set %I to %L', ${target}, name, value) end as sql
+  from pg_db_role_setting, unnest(setconfig) setting, split_part(setting, '=', 1) name, substr(setting, length(name) + 2) value
+  where ${where}`;
+
+/** The queries for the statements that make a copy. A template hands on only what is inside it. */
+function copying(template: string, name: string): readonly string[] {
+  const row = `(select * from pg_database where datname = '${template}') d`;
+  const role = `case when setrole <> 0 then format('role %s in ', setrole::regrole) end`;
+  return [
+    `select unnest(array[
+      format('create database ${name} template ${template} owner %s connection limit %s', datdba::regrole, datconnlimit),
+      'comment on database ${name} is ' || quote_literal(shobj_description(oid, 'pg_database')),
+      case when datacl is not null then format('revoke all on database ${name} from public, %s', datdba::regrole) end
+    ]) as sql from ${row}`,
+    `select format('grant %s on database ${name} to %s %s', privilege_type, coalesce(nullif(grantee, 0)::regrole::text, 'public'),
+      case when is_grantable then 'with grant option' end) as sql from ${row}, aclexplode(datacl)`,
+    settings(`concat(${role}, 'database ${name}')`, `setdatabase = (select oid from ${row})`),
+  ];
+}
+
+async function runEach(admin: Link, query: string): Promise<void> {
+  for (const { sql } of await admin.rows(query)) if (sql !== null) await admin.rows(String(sql));
+}
+
+export const POSTGRES: Engine = {
+  scheme: 'postgresql',
+  port: PORT,
+  folders: () =>
+    (attempt(() => readdirSync(DEBIAN)) ?? [])
+      .sort((a, b) => Number(b) - Number(a))
+      .map((version) => join(DEBIAN, version, 'bin')),
+  async start({ folder, password, start, run }) {
+    const [data, secret] = [join(folder, 'data'), join(folder, 'password')];
+    writeFileSync(secret, password);
+    const access = ['--username=postgres', '--auth=scram-sha-256', `--pwfile=${secret}`];
+    await run('initdb', ['-D', data, ...access, '--no-sync', '--encoding=UTF8', '--locale=C']);
+    const server = start('postgres', ['-D', data, '-k', folder, ...SETTINGS.flatMap((each) => ['-c', each])]);
+    return { server, account: { address: { path: POSTGRES.socketAt(folder, PORT) }, user: 'postgres', password } };
+  },
+  stopSignal: 'SIGQUIT',
+  async connect({ address, user, password, tls }, database = 'postgres') {
+    const { default: pg } = await import('pg');
+    const where =
+      'path' in address ? { host: dirname(address.path), port: Number(extname(address.path).slice(1)) } : address;
+    const login = { user, password, database, ssl: tls !== undefined && { ...tls } };
+    const client = new pg.Client({ ...where, ...login, connectionTimeoutMillis: START_MS });
+    for (const type of [pg.types.builtins.JSON, pg.types.builtins.JSONB]) client.setTypeParser(type, jsonIn);
+    await client.on('error', () => {}).connect();
+    /** Several statements in one text give several results. */
+    return { rows: async (sql) => [await client.query(sql)].flat().at(-1)?.rows ?? [], close: () => client.end() };
+  },
+  socketAt: (folder, port) => join(folder, `.s.PGSQL.${port}`),
+  askForTls,
+  databases: 'select datname as name from pg_database',
+  logins: 'select rolname as name from pg_roles',
+  loginsInUse: `select rolname as name from pg_roles r where rolsuper or rolname = session_user or exists (
+    select from (select distinct refobjid from pg_shdepend join pg_database d on d.oid in (dbid, objid) where datname !~ '^finality_') used
+    where pg_has_role(r.oid, refobjid, 'member'))`,
+  loginsOfSetups: `select rolname as name from pg_roles where shobj_description(oid, 'pg_authid') = '${SETUP_MARK}'`,
+  markAsOfSetup: (admin, user) =>
+    runEach(
+      admin,
+      `select format('comment on role %I is %L', rolname, '${SETUP_MARK}') as sql from pg_roles
+        where rolname = '${POSTGRES.escaped(user)}' and shobj_description(oid, 'pg_authid') is null`,
+    ),
+  census: CENSUS,
+  claim: (prefix) => `set application_name = ${prefix}`,
+  claims: (prefix) => `select from pg_stat_activity
+    where application_name = '${prefix}' or (datname like '${prefix}%' and usename is not null)`,
+  async addLogin(admin, { user, password }) {
+    await admin.rows(`create role ${user} login password '${password}'; grant ${user} to current_user`);
+    /** In the copy it sees the rows that the user sees, and has the user's settings. */
+    await runEach(
+      admin,
+      `select 'alter role ${user} bypassrls' as sql from pg_roles where rolname = session_user and (rolsuper or rolbypassrls)`,
+    );
+    await runEach(admin, settings(`'role ${user}'`, 'setdatabase = 0 and pg_get_userbyid(setrole) = session_user'));
+  },
+  dropLogin: async (admin, user) => void (await admin.rows(`drop role if exists ${user}`)),
+  denials: ['42501'],
+  creation: (name, owner) => `create database ${name} owner ${owner ?? 'default'}`,
+  async copy(admin, template, name) {
+    for (const query of copying(template, name)) await runEach(admin, query);
+  },
+  async checksums(link) {
+    const tables = (await link.rows(TABLES)).map(({ name }) => String(name));
+    const sums = tables.map((table, turn) => `select ${turn}, sum(hashtextextended((t.*)::text, 0)) from ${table} t`);
+    const rows = await link.rows(tables.length === 0 ? '' : `${sums.join(' union all ')} order by 1`);
+    return new Map(tables.map((table, turn) => [table, String(rows[turn]?.sum)]));
+  },
+  async copyRows(link, from, to) {
+    const [{ stored } = {}] = await link.rows(`select string_agg(quote_ident(attname), ', ') as stored from pg_attribute
+      where attrelid = '${POSTGRES.escaped(to)}'::regclass and attnum > 0 and not attisdropped and attgenerated = ''`);
+    await link.rows(`insert into ${to} (${stored}) overriding system value select ${stored} from ${from}`);
+  },
+  unguarded: ["set session_replication_role = replica; set lock_timeout = '1s'"],
+  routines: `select proname as name from pg_proc join pg_namespace n on n.oid = pronamespace
+    where provolatile = 'v' and nspname !~ '^(pg_|information_schema$)'`,
+  async drop(admin, name) {
+    await admin.rows(`drop database if exists ${name} with (force)`);
+  },
+  async isBlocked(admin, name) {
+    const waiting = `select 1 from pg_stat_activity where datname = '${name}' and wait_event_type = 'Lock'`;
+    return (await admin.rows(waiting)).length > 0;
+  },
+  escaped: (text) => text.replaceAll("'", "''"),
+  pass: passPostgres,
+};

@@ -1,0 +1,151 @@
+/** The Redis of one deployment: an empty server of its own, which lives as long as the deployment does. */
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
+import { dirname, join } from 'node:path';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Process } from '../../io/launch/process.ts';
+import type { CallEvent, StatementResponse } from '../history/events.ts';
+import { placeOfStatement } from '../history/points.ts';
+import { removeFolder } from '../sandbox/janitor.ts';
+import { answerOf, claimIn, keysAwaitedBy, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';
+import type { Host } from './host.ts';
+import { lastWords, premisesIn, START_MS } from './premises.ts';
+import { encoded, passRedis, type Request, type Words } from './redis-wire.ts';
+import { statementEvent } from './statement-faults.ts';
+import { nameOf } from './statements.ts';
+import { Store } from './store.ts';
+
+/** DEBUG RELOAD puts the keys back. */
+const SETTINGS = ['--port', '0', '--save', '', '--enable-debug-command', 'local'];
+/** A client that gets no clear answer can be expected to ask again for so long. */
+const MAX_LEASE_MS = 15 * 60_000;
+
+export class Redis extends Store {
+  readonly member = 'redis';
+  private readonly processes: Process[] = [];
+  /** For each key that was set by NX, the start of the program that knows that it has set it. */
+  private readonly holders = new Map<string, number | undefined>();
+  /** The connections on which a command is being dealt with, and whether another has come since. */
+  private readonly busy = new Map<Socket, boolean>();
+  private path = '';
+  private kept: Promise<boolean> | undefined;
+
+  private readonly clock: object | undefined;
+
+  constructor(clock?: object) {
+    super(true);
+    this.clock = clock;
+  }
+
+  async keep(): Promise<void> {
+    this.kept ??= this.carriesOut(['SAVE']);
+    await this.kept;
+  }
+
+  async restore(): Promise<boolean> {
+    await this.drained();
+    this.holders.clear();
+    return (await this.kept) === true && this.carriesOut(['DEBUG', 'RELOAD', 'NOSAVE']);
+  }
+
+  /** Answers come in order, so a request that shares a connection with the one that is held has to wait for it. */
+  async isBlocked(): Promise<boolean> {
+    return [...this.busy.values()].includes(true);
+  }
+
+  override async close(): Promise<void> {
+    await super.close();
+    await Promise.all(this.processes.map((each) => each.kill()));
+    if (this.path !== '') removeFolder(dirname(dirname(this.path)));
+  }
+
+  protected async begin({ site }: Host): Promise<void> {
+    const { folder, start } = premisesIn(dirname(site.folder), [], this.processes, this.clock);
+    this.path = join(folder, 'socket');
+    const server = start('redis-server', ['--unixsocket', this.path, ...SETTINGS]);
+    if (!(await server.ready(() => this.carriesOut(['SELECT', '0']), START_MS)))
+      throw new CouldNotRun(
+        'harness',
+        `Redis, which must be of version 7 or later, did not start: ${lastWords(server)}`,
+      );
+    const port = await this.listen(site, { path: this.path }, async (near, far) => {
+      await this.drained(near);
+      const arrived = (words: Words) => {
+        if (this.busy.has(near) && kindOfCommands([words]) !== 'upkeep') this.busy.set(near, true);
+      };
+      passRedis({ near, far, arrived, deal: (request) => this.dealWith(request, near) });
+    });
+    for (const part of Object.entries({ url: `redis://127.0.0.1:${port}`, host: '127.0.0.1', port }))
+      this.parts.set(...part);
+  }
+
+  private async carriesOut(words: Words): Promise<boolean> {
+    const socket = connect(this.path);
+    socket.write(encoded(words));
+    const [answer] = await once(socket, 'data').catch(() => []);
+    socket.destroy();
+    return String(answer).startsWith('+OK');
+  }
+
+  private async dealWith({ commands, send, ask }: Request, near: Socket): Promise<void> {
+    const kind = kindOfCommands(commands);
+    if (kind === 'upkeep') return this.recordIfJobTaken(commands, answerOf(await send(true)), near);
+    const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
+    const sent = (isHeard: boolean) => {
+      this.busy.delete(near);
+      return send(isHeard).then(answerOf);
+    };
+    this.busy.set(near, false);
+    const event = await this.deal({ text, isInTransaction: false, send: sent }, near, ({ scrubbed }) => {
+      const shapes = commands.map((words) => shapeOfCommand(words, scrubbed));
+      const label = nameOf(shapes.join('; '));
+      return {
+        call: placeOfStatement(this.member, label),
+        label,
+        kind,
+        tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []),
+      };
+    });
+    const key = claimIn(commands[0] ?? []);
+    if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, ask);
+  }
+
+  /** A blocking command is no fault point, since it may have been sent long before. A report must still show that it took a job. */
+  private recordIfJobTaken([words = []]: readonly Words[], response: StatementResponse, near: Socket): void {
+    const { host, member } = this;
+    const isWatched = host !== undefined && (host.isTrying || host.phase !== undefined || host.isRecordingStatements);
+    const keys = keysAwaitedBy(words);
+    if (!isWatched || keys.length === 0 || response.kind !== 'value' || host.workers.ownerOf(near) === undefined)
+      return;
+    const tables = keys.map((key) => shapeOfKey(host.scrubbed(key)));
+    /** Some libraries shuffle their queues, and add keys for priorities that cannot be printed. */
+    const label = `${words[0]} ${tables.filter((key) => key !== '?').toSorted()[0] ?? '?'}`;
+    const event = statementEvent({ host, member, near }, { label, kind: 'write', tables }, false);
+    host.record({
+      ...event,
+      response,
+      reply: response.text,
+      isRoutine: true,
+      exposure: { point: undefined, isExcluded: false },
+    });
+  }
+
+  /** A key is a lock if the program removes it again in the run without faults. */
+  private isLock(key: string): boolean {
+    const shape = shapeOfKey(this.host?.scrubbed(key) ?? key);
+    const removed = (call: string) => [...call.matchAll(/(?:\(|; )(?:DEL|UNLINK|GETDEL|EVAL \w+) ([^ ;)]+)/g)];
+    return this.host?.root?.points.some(({ call }) => removed(call).some(([, each]) => each === shape)) === true;
+  }
+
+  /** A lock that nobody will release turns one try away. Then time passes for it, so that the next try shows what follows. */
+  private async watchLock(key: string, event: CallEvent, ask: Request['ask']): Promise<void> {
+    if (event.fault !== null || event.response?.kind === 'ok')
+      return void this.holders.set(key, event.fault === null ? event.incarnation : undefined);
+    const ttl = Number((await ask(['PTTL', key])).slice(1));
+    const isOrphan = this.holders.has(key) && this.holders.get(key) !== event.incarnation;
+    if (ttl === -1) Object.assign(event, { lock: 'lasts', reply: `${event.reply}; the key has no expiry` });
+    if (!isOrphan || ttl < 0 || ttl > MAX_LEASE_MS) return;
+    Object.assign(event, { lock: 'lapses', reply: `${event.reply}; its holder is gone, and the key then expires` });
+    await ask(['DEL', key]);
+  }
+}

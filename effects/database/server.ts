@@ -1,0 +1,147 @@
+/** The database server of one search: its own, or one at a URL, where it touches only the databases that it has made. */
+import { randomBytes } from 'node:crypto';
+import { within } from '../../io/clock.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Process } from '../../io/launch/process.ts';
+import type { DatabaseKind, WrittenDatabase } from '../file/flow-schema.ts';
+import type { Account, Engine, Link } from './engine.ts';
+import { MYSQL } from './mysql.ts';
+import { POSTGRES } from './postgres.ts';
+import { lastWords, premisesIn, START_MS } from './premises.ts';
+import { serverIn } from './server-url.ts';
+import { prefixOf, Tenancy } from './tenancy.ts';
+
+const ENGINES: Readonly<Record<DatabaseKind, Engine>> = { postgres: POSTGRES, mysql: MYSQL };
+
+const STOP_MS = 2_000;
+
+const failure = (what: string, error: unknown): CouldNotRun =>
+  error instanceof CouldNotRun
+    ? error
+    : new CouldNotRun('adapter', `${what}: ${Object(error).message || Object(error).code}`);
+
+export class DatabaseServer {
+  readonly engine: Engine;
+  readonly written: WrittenDatabase;
+  /** Undefined on a server of the harness, which has nothing to guard. */
+  readonly tenancy: Tenancy | undefined;
+  private readonly parent: string;
+  private readonly prefix = prefixOf(randomBytes(6).toString('hex'));
+  private readonly made = new Set<string>();
+  private readonly processes: Process[] = [];
+  private readonly clock: object | undefined;
+  private copies = 0;
+  private opened: Promise<{ readonly account: Account; readonly admin: Link }> | undefined;
+  /** By `lacksRights` at the time when each was begun. */
+  private readonly templates = new Map<boolean, Promise<string>>();
+  private turn: Promise<unknown> = Promise.resolve();
+
+  /** `parent`: the folder of the search, whose janitor also ends the server. */
+  constructor(written: WrittenDatabase, parent: string, clock?: object) {
+    this.clock = clock;
+    this.written = written;
+    this.parent = parent;
+    this.engine = ENGINES[written.kind];
+    this.tenancy = written.server === undefined ? undefined : new Tenancy(this.engine, written.kind, this.prefix);
+  }
+
+  /** Once this turns true, what was begun before has to be done again. */
+  get lacksRights(): boolean {
+    return this.tenancy?.lacksRights === true;
+  }
+
+  /** What the program and the queries of the file log in with. */
+  async login(): Promise<Account> {
+    const account = await this.account();
+    return this.tenancy?.loginFor(account) ?? account;
+  }
+
+  async account(): Promise<Account> {
+    this.opened ??= this.open().catch((error: unknown) =>
+      Promise.reject(failure('the database cannot be reached', error)),
+    );
+    return (await this.opened).account;
+  }
+
+  /** Makes a database, and returns its name. The first call has the template filled by `seed`. */
+  async copy(seed: (template: string) => Promise<void>): Promise<string> {
+    await this.account();
+    const { engine, tenancy, templates, lacksRights } = this;
+    const seeded = async () => {
+      const name = await this.make((admin, each) => admin.rows(engine.creation(each, tenancy?.login?.user)));
+      await seed(name).catch((error: unknown) => Promise.reject(failure('the setup of the database was ended', error)));
+      /** As warnings of the runs, these also reach the report that is merged from shards. */
+      for (const change of await this.takeChanges()) tenancy?.warnings.add(change);
+      return name;
+    };
+    const making = templates.get(lacksRights) ?? seeded();
+    templates.set(lacksRights, making);
+    const template = await making;
+    return this.make(async (admin, name) => engine.copy(admin, template, name, await this.login()));
+  }
+
+  /** What has changed on the user's server since this was last asked. */
+  async takeChanges(): Promise<readonly string[]> {
+    const { opened, tenancy } = this;
+    if (opened === undefined || tenancy === undefined) return [];
+    const changes = await this.inTurn((admin) => tenancy.takeChanges(admin)).catch(() => undefined);
+    return changes === undefined ? [] : [changes];
+  }
+
+  /** What cannot be dropped costs no verdict. */
+  async drop(name: string): Promise<void> {
+    if (this.made.delete(name)) await this.inTurn((admin) => this.engine.drop(admin, name)).catch(() => {});
+  }
+
+  async close(): Promise<void> {
+    if (this.opened && this.tenancy) await this.inTurn(async (admin) => this.tenancy?.end(admin)).catch(() => {});
+    for (const each of this.processes.filter(({ exit }) => exit === undefined)) {
+      each.signal(this.engine.stopSignal);
+      await within(each.exited, STOP_MS);
+      await each.killTree();
+    }
+    await this.opened?.then(({ admin }) => admin.close()).catch(() => {});
+  }
+
+  private inTurn<T>(work: (admin: Link) => Promise<T>): Promise<T> {
+    const done = this.turn.then(async () => work((await (this.opened ?? this.open())).admin));
+    this.turn = done.catch(() => {});
+    return done;
+  }
+
+  private async make(create: (admin: Link, name: string) => Promise<unknown>): Promise<string> {
+    const name = `${this.prefix}_${++this.copies}`;
+    this.made.add(name);
+    await this.inTurn((admin) => create(admin, name)).catch((error: unknown) =>
+      Promise.reject(failure('no database could be made', error)),
+    );
+    return name;
+  }
+
+  private async open(): Promise<{ readonly account: Account; readonly admin: Link }> {
+    const { engine, written, tenancy } = this;
+    if (written.server !== undefined) {
+      const variable = written.server.slice('env:'.length);
+      const { accounts, database, unused } = serverIn(variable, engine);
+      if (unused.length > 0)
+        tenancy?.warnings.add(`these parameters of ${variable} had no effect: ${unused.join(', ')}`);
+      for (const account of accounts) {
+        const connecting = engine.connect(account, database);
+        const admin = await (account === accounts.at(-1) ? connecting : connecting.catch(() => undefined));
+        if (admin === undefined) continue;
+        await tenancy?.begin(admin, account).catch((error) => admin.close().then(() => Promise.reject(error)));
+        return { account, admin };
+      }
+    }
+    const { server, account } = await engine.start(
+      premisesIn(this.parent, engine.folders(), this.processes, this.clock),
+    );
+    let admin: Link | undefined;
+    await server.ready(async () => {
+      admin = await engine.connect(account, undefined).catch(() => undefined);
+      return admin !== undefined;
+    }, START_MS);
+    if (admin === undefined) throw new CouldNotRun('harness', `the database did not start: ${lastWords(server)}`);
+    return { account, admin };
+  }
+}

@@ -1,0 +1,41 @@
+/**
+ * An action may be a command, such as a nightly job. This file lets the client treat it like a request: exit code 0 is a response
+ * with the status 200, any other code is a 500, and a kill is no response.
+ */
+import { jsonIn } from '../../io/values.ts';
+import { watchJob } from '../clock/jobs.ts';
+import { type Answer, type ClientOf, type Message, NO_ANSWER, type Sending } from './client.ts';
+import type { RunContext } from './run-context.ts';
+
+function startCommand(context: RunContext, command: string, { values, route }: Message): Sending {
+  const startedAt = context.now();
+  /** If the command is a scheduled job, the report warns when it never changes anything. */
+  const stopWatchingJob = watchJob(context, command);
+  const program = context.start(command, context.spec.server?.env ?? {}, values);
+  context.deployment.commands.push(program);
+  program.process.child.stdin?.end();
+  const answer = program.exited.then(({ code }): Answer => {
+    context.commandMs[route.path] = context.now() - startedAt;
+    stopWatchingJob();
+    if (code === null) return NO_ANSWER;
+    const text = code === 0 ? program.process.output.stdout : program.said;
+    return { status: code === 0 ? 200 : 500, text, json: jsonIn(text) };
+  });
+  return { answer, hangUp: () => void program.kill() };
+}
+
+/** Wraps a client, so that it starts the routes that have `run`, and sends all others as before. */
+export const withCommands =
+  (clientOf: ClientOf): ClientOf =>
+  (context, server) => {
+    const client = clientOf(context, server);
+    return {
+      isMcp: client.isMcp,
+      open: () => client.open(),
+      isIdempotent: (route) => client.isIdempotent(route),
+      async prepare(message) {
+        const { run } = message.route;
+        return run === undefined ? client.prepare(message) : () => startCommand(context, run, message);
+      },
+    };
+  };

@@ -1,0 +1,143 @@
+/**
+ * A *deployment* is one installation of the program: its folder, its database and Redis, and its processes. It lives at a *site*,
+ * which has the network and the ports of the providers. Starting a server is slow, so a deployment may be reused for the next run.
+ * This class holds whatever outlives a run, and knows whether reuse is still safe.
+ */
+import { mkdtempSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { join } from 'node:path';
+import type { Machine } from '../../harness/power/machine.ts';
+import { killFound, pidsFrom } from '../../io/launch/tree.ts';
+import type { Followers } from '../clock/followers.ts';
+import { isComputing } from '../clock/threads.ts';
+import type { Database } from '../database/database.ts';
+import type { Store } from '../database/store.ts';
+import { DAY } from '../file/lengths.ts';
+import { SECOND_WORKER, type WorkerName } from '../history/events.ts';
+import type { RawRequest } from '../provider/request.ts';
+import { removeFolder } from '../sandbox/janitor.ts';
+import type { Program } from '../sandbox/program.ts';
+import type { Site } from '../sandbox/site.ts';
+import { Credentials } from './credentials.ts';
+
+/** Every run under a clock moves it further ahead. Beyond this, a new deployment is started. */
+const MAX_CLOCK_OFFSET_MS = 100 * DAY;
+
+export class Deployment {
+  readonly site: Site;
+  readonly dir: string;
+  readonly database: Database | undefined;
+  /** Redis and the database, if the file has them. The setup of the database may need both. */
+  readonly stores: readonly Store[];
+  /** The processes that follow its virtual clock; undefined if the file has no `clock`. */
+  readonly followers: Followers | undefined;
+  /** Connects to a service that the harness has started, by its name. */
+  readonly upstreams = new Map<string, () => Promise<Socket>>();
+  readonly credentials = new Credentials();
+  /** Every command that was started here. */
+  readonly programs: Program[] = [];
+  /** The servers and workers among them, which should run until the harness ends them. */
+  readonly lasting = new Map<Program, 'server' | 'worker'>();
+  /** The latest start of the program under test. */
+  target: Program | undefined;
+  /** The latest start of each instance of the worker. */
+  readonly workers = new Map<WorkerName, Program>();
+  /** For each connection of the program that was looked up, the worker that has it. */
+  readonly callers = new WeakMap<Socket, WorkerName | undefined>();
+  /** The statements and transactions that the worker has sent before any job was queued. */
+  readonly routine = new Set<string>();
+  /** The starts of actions that are commands. */
+  readonly commands: Program[] = [];
+  /** The program has worked for one run after that run's end. Its runs may be mixed up, so it must not be reused. */
+  isMixed = false;
+  /** Only with `--power-loss`: the simulated machine, which can cut the power of this folder and these programs. */
+  machine: Machine | undefined;
+  /** The server is starting. Its syncs get no faults meanwhile, since the harness could not restart it from there. */
+  isStarting = false;
+  /** The nonces of earlier runs. Each name and id of a run contains its nonce. */
+  private readonly nonces: string[] = [];
+
+  constructor(site: Site, database: Database | undefined, redis: Store | undefined, followers?: Followers) {
+    this.followers = followers;
+    this.site = site;
+    this.database = database;
+    this.stores = [redis ?? [], database ?? []].flat();
+    this.dir = mkdtempSync(join(site.folder, 'run-'));
+  }
+
+  /** How far its clock is ahead, in ms. */
+  get offset(): number {
+    return this.followers?.clock.offset ?? 0;
+  }
+
+  /** Whether it can serve another run: the server and the worker are up, and no earlier run has left a mark. */
+  get isServing(): boolean {
+    if (this.offset > MAX_CLOCK_OFFSET_MS) return false;
+    const isUp = (program: Program | undefined) => program?.isKilled === false && program.process.exit === undefined;
+    const areWorkersAsAtStart = !this.workers.has(SECOND_WORKER) && [...this.workers.values()].every(isUp);
+    return !this.isMixed && isUp(this.target) && areWorkersAsAtStart;
+  }
+
+  /** Whether any of its programs but the worker uses a processor, or waits for one. */
+  get isComputingBesideWorker(): boolean {
+    const others = this.programs.filter((program) => this.lasting.get(program) !== 'worker');
+    return others.some(({ process }) => process.exit === undefined && process.tree().some(isComputing));
+  }
+
+  /** Returns a warning for each server or worker that has ended by itself since the last call. */
+  takeDeaths(): readonly string[] {
+    const dead = [...this.lasting].filter(([{ isKilled, process }]) => !isKilled && process.exit !== undefined);
+    for (const [program] of dead) this.lasting.delete(program);
+    return dead.map(
+      ([{ process, said }, name]) =>
+        `the ${name} died by itself, which ends all its open work: it ${process.exit?.text} (${said || 'it printed nothing'})`,
+    );
+  }
+
+  /** Saves the contents of the stores, unless they are saved already. */
+  async keep(): Promise<void> {
+    for (const store of this.stores) await store.keep();
+  }
+
+  /** Puts the saved contents back for the next run. Returns false if some store cannot do that. */
+  async restore(): Promise<boolean> {
+    return !(await Promise.all(this.stores.map((store) => store.restore()))).includes(false);
+  }
+
+  /** Whether a statement is waiting for another one in some store. */
+  async isBlocked(): Promise<boolean> {
+    return (await Promise.all(this.stores.map((store) => store.isBlocked()))).includes(true);
+  }
+
+  /** Told of each call to a provider. One that names an order or an id of an earlier run is late work of that run. */
+  notice({ url, body }: RawRequest): void {
+    this.isMixed ||= this.nonces.some((nonce) => url.includes(nonce) || body.includes(nonce));
+  }
+
+  /** Called at the end of a run. Until the next one, every call to a provider is cut off, and all but a GET count as late work. */
+  leave(nonce: string): void {
+    const markAsMixed = () => {
+      this.isMixed = true;
+    };
+    this.nonces.push(nonce, nonce.toUpperCase());
+    this.site.visitor = {
+      request: (_, { method }, response) => {
+        if (method !== 'GET') markAsMixed();
+        response.destroy();
+      },
+      unknownHost: markAsMixed,
+      refused: markAsMixed,
+    };
+  }
+
+  async end(): Promise<void> {
+    await this.machine?.end();
+    await Promise.all(this.programs.map((program) => program.kill().then(() => program.process.killTree())));
+    /** A process may have left its parent's tree. It is found as one that is younger than our first, and in the site's network. */
+    const firstPid = this.programs[0]?.process.child.pid;
+    if (firstPid !== undefined) killFound(() => pidsFrom(firstPid).filter(this.site.network.has));
+    this.site.clear();
+    removeFolder(this.dir);
+    for (const store of this.stores) await store.close();
+  }
+}

@@ -1,0 +1,67 @@
+/**
+ * Collects the events of one run, each with its time. It also keeps the *asides*: the spans of time in which the harness itself
+ * ran a step, a query or `recover`. They tell a report that a call during such a span may not belong to any request.
+ */
+import { preciseTime } from '../../io/clock.ts';
+import { CLIENT, type Event, type Phase, PROGRAM } from '../history/events.ts';
+import type { Aside } from '../history/history.ts';
+
+export class EventLog {
+  readonly events: Event[] = [];
+  readonly asides: Aside[] = [];
+  /** Each call of the program is marked with it. It is undefined while a request or a script is under way. */
+  phase: Phase | undefined;
+  /**
+   * Usually statements are recorded only while faults are tried or `phase` is set. While this is true, they are recorded
+   * anyway.
+   */
+  isRecordingStatements = false;
+
+  record(event: Event): void {
+    event.at = preciseTime();
+    this.events.push(event);
+  }
+
+  /** A report prints the party and then the text, as in "client waits 500 ms". */
+  note(party: string, text: string): void {
+    this.record({ type: 'note', kind: 'other', party, text });
+  }
+
+  noteInjection(fault: string, how: string, party = CLIENT): void {
+    this.record({ type: 'note', kind: 'other', party, text: `injects ${fault}: ${how}`, isInjection: true });
+  }
+
+  /** `inPast` is the text in the past tense, as the cause of a failure retells it: "was killed" for "is killed". */
+  noteCrash(text: string, inPast = text, party = PROGRAM): void {
+    this.record({ type: 'note', kind: 'crash', party, text, retold: `the ${party} ${inPast}` });
+  }
+
+  noteRestart(party = PROGRAM): void {
+    this.record({ type: 'note', kind: 'restart', party, text: 'is started again' });
+  }
+
+  /** Records an aside from now until the work ends. */
+  aside<T>(kind: Aside['kind'], work: Promise<T>): Promise<T> {
+    const aside = { kind, from: preciseTime(), to: Number.MAX_VALUE };
+    this.asides.push(aside);
+    return work.finally(() => Object.assign(aside, { to: preciseTime() }));
+  }
+
+  /** The calls that come during the work belong to the background, unless `recover` has run. */
+  async inBackground(work: () => Promise<void>): Promise<void> {
+    const outer = this.phase;
+    this.phase ??= 'background';
+    await work();
+    this.phase = outer;
+  }
+
+  async recordingStatements<T>(work: () => Promise<T>): Promise<T> {
+    const outer = this.isRecordingStatements;
+    this.isRecordingStatements = true;
+    try {
+      return await work();
+    } finally {
+      this.isRecordingStatements = outer;
+    }
+  }
+}

@@ -1,0 +1,103 @@
+/**
+ * The fault points of one run. A *place* is a kind of moment, such as the call `charge.do`. Whenever the run comes to a place,
+ * it *offers* the faults that are possible there. That makes a *point* with an id such as `pay/charge.do#2`, and returns the
+ * fault that the schedule has for that id. The search builds its next schedules from the points of a run.
+ *
+ * Points are made only within a *scope*, here `pay`. Whatever happens outside of one, such as a login, gets no faults.
+ */
+
+import type { FaultName, FaultSchedule } from '../../harness/search/faults.ts';
+import { Injector } from '../../harness/search/injector.ts';
+import { preciseTime } from '../../io/clock.ts';
+import { inScope, isProviderWrite, parsePoint } from '../history/points.ts';
+import type { Arrival } from '../sandbox/callers.ts';
+
+export interface Scope {
+  /** The first part of the ids of its points: an action, or a resource with a verb. It is empty for a script. */
+  readonly name: string;
+  /** Calls still become points, but none gets a fault. */
+  readonly isSpared?: boolean;
+}
+
+export class FaultPoints {
+  readonly injector: Injector;
+  /** When the first scope began. What the program did before was only preparation. */
+  firstTriedAt = Infinity;
+  private scope: Scope | null = null;
+  /** A query of the harness is under way. */
+  isQuerying = false;
+  /** The ids of the points that are at calls of the worker. */
+  readonly ofWorker = new Set<string>();
+  /** The places whose latest call came from the worker. */
+  private readonly placesOfWorker = new Set<string>();
+  private readonly isSpared: (place: string) => boolean;
+  private readonly latestIds = new Map<string, string | undefined>();
+
+  /** `isSpared` says whether a place must not become a point at the moment, even within a scope. */
+  constructor(schedule: FaultSchedule, isSpared: (place: string) => boolean) {
+    this.injector = new Injector(schedule);
+    this.isSpared = isSpared;
+  }
+
+  /** Whether the run is within a scope, so that faults may be injected. */
+  get isTrying(): boolean {
+    return this.scope !== null;
+  }
+
+  /** How many faults of the schedule have been injected so far. */
+  get injectedCount(): number {
+    return this.injector.struck.length;
+  }
+
+  /** Does the work within this scope. With the scope null, no fault is tried during the work. */
+  async within<T>(scope: Scope | null, work: () => Promise<T>): Promise<T> {
+    const outer = this.scope;
+    this.scope = scope;
+    if (scope !== null) this.firstTriedAt = Math.min(this.firstTriedAt, preciseTime());
+    try {
+      return await work();
+    } finally {
+      this.scope = outer;
+    }
+  }
+
+  /**
+   * Runs a query that the program answers. Its reads get no faults. Calls of the worker and writes to providers are no part of
+   * it, and still do.
+   */
+  async duringQuery<T>(work: () => Promise<T>): Promise<T> {
+    this.isQuerying = true;
+    try {
+      return await work();
+    } finally {
+      this.isQuerying = false;
+    }
+  }
+
+  /** Told who has made a call, before its place is offered. */
+  noticeCaller({ place, worker }: Arrival): void {
+    if (worker === undefined) this.placesOfWorker.delete(place);
+    else this.placesOfWorker.add(place);
+  }
+
+  /** Makes a point of the place, where one of these faults could be injected, and returns the one that is due there. */
+  offer<Name extends FaultName>(place: string, faults: readonly Name[]): Name | undefined {
+    const { scope, injector } = this;
+    /** The place may also name a concurrent request, as in `charge.do and refund`. */
+    const call = parsePoint(place).place;
+    const isOfWorker = this.placesOfWorker.has(call);
+    const isPartOfQuery = this.isQuerying && !isOfWorker && !isProviderWrite(call);
+    this.latestIds.delete(place);
+    if (scope === null || isPartOfQuery || this.isSpared(place)) return undefined;
+    const due = injector.at(inScope(scope.name, place), scope.isSpared ? [] : faults);
+    const id = injector.points.at(-1)?.id;
+    this.latestIds.set(place, id);
+    if (isOfWorker && id !== undefined) this.ofWorker.add(id);
+    return due;
+  }
+
+  /** The id of the point that the latest offer of this place has made, if it made one. */
+  latestId(place: string): string | undefined {
+    return this.latestIds.get(place);
+  }
+}

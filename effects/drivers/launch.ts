@@ -1,0 +1,67 @@
+/**
+ * How a command of the file is started: with its placeholders filled, in its folder, and with variables that lead it to the
+ * harness.
+ */
+import { resolve } from 'node:path';
+import { filledCommand } from '../../io/launch/filled-command.ts';
+import type { Launch } from '../../io/launch/process.ts';
+import { filledText, PLACEHOLDER, type Values } from '../../io/values.ts';
+import type { Spec } from '../file/spec.ts';
+import { secretsOf } from '../provider/webhooks.ts';
+import { environmentOf } from '../sandbox/environment.ts';
+import { announceTag } from '../sandbox/janitor.ts';
+import type { Deployment } from './deployment.ts';
+
+/** Environment variables by their names. */
+export type Variables = Readonly<Record<string, string>>;
+
+/** What all commands of one run have in common. */
+export interface Setting {
+  readonly spec: Spec;
+  /** The folder of the effects file. */
+  readonly here: string;
+  readonly deployment: Deployment;
+  /** The values of the run's placeholders, such as `{dir}`. */
+  readonly values: Values;
+}
+
+/** A variable whose whole value is the order or its id. */
+const NAMES_ORDER = /^\{(order|id)\}$/;
+
+/**
+ * `commandValues` fills the placeholders of this command. It may know more than the run does, such as the order that it is
+ * asked for.
+ */
+export function launchOf(
+  setting: Setting,
+  command: string,
+  extraVariables: Variables,
+  commandValues: Values,
+): Omit<Launch, 'kind'> {
+  const { spec, here, deployment } = setting;
+  const { site, dir } = deployment;
+  const variables = filledVariables({ ...spec.env, ...extraVariables }, setting, commandValues);
+  const ofHarness = { secrets: secretsOf(spec), clock: deployment.followers?.clock.environment };
+  /** The command may contain a credential, which reports must hide. */
+  deployment.credentials.addCommand(filledText(command, commandValues));
+  return {
+    command: filledCommand(command, PLACEHOLDER, commandValues),
+    cwd: resolve(here, filledText(spec.cwd ?? '.', setting.values)),
+    env: environmentOf(spec, site, here, dir, variables, ofHarness),
+    dataDir: dir,
+    prefix: site.network.prefix,
+    tag: announceTag(site.folder),
+  };
+}
+
+/**
+ * A variable has the same value in all commands of a run. The exception is in files of version 1, where a variable that names the
+ * order tells a `list` command which order it is asked for.
+ */
+function filledVariables(variables: Variables, { spec, values: runValues }: Setting, commandValues: Values): Variables {
+  const filled = Object.entries(variables).map(([name, text]) => {
+    const isPerCommand = spec.version === 1 && NAMES_ORDER.test(text);
+    return [name, filledText(text, isPerCommand ? commandValues : runValues)];
+  });
+  return Object.fromEntries(filled);
+}

@@ -1,0 +1,164 @@
+/**
+ * Sends the requests and commands that are not under test. They are of two kinds: a *step* of `given`, such as a login, prepares a
+ * customer (`take`), and a *query* reads a list, a book or an invariant (`read`). Neither becomes an event of the history.
+ */
+
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import { jsonIn, placeholdersIn, type Values } from '../../io/values.ts';
+import { excerpt } from '../../model/excerpt.ts';
+import { placeOf } from '../file/lookups.ts';
+import { isLocal, type Route, routeOf, routeText } from '../file/spec.ts';
+import { outcomeOfStatus } from '../history/events.ts';
+import type { RecordReading } from '../history/history.ts';
+import type { SightedValue, Sighting } from '../history/records.ts';
+import { type Answer, httpClient } from './client.ts';
+import { type ClientOrder, needsId } from './client-order.ts';
+import { type Listed, listed } from './items.ts';
+import { answerText, meaningOf } from './response-meanings.ts';
+import type { RunContext } from './run-context.ts';
+import type { Session } from './session.ts';
+
+/** The statuses with which a server turns away a client that is not logged in. */
+const LOGGED_OUT = [302, 303, 401, 403];
+/** The file does not mark its login, so that step is recognized by its path. */
+const LOGIN = /log.?in|sign.?in/i;
+/** Once the server has turned a query away, steps with these paths count as a login too. */
+const POSSIBLE_LOGIN = /log.?in|sign.?in|auth(ent|\b)|token|session/i;
+const REGISTRATION = /regist|sign.?up/i;
+
+/** A step of `given` has failed. */
+export class Unprepared extends CouldNotRun {
+  /** What happened to its request: "got no reply". */
+  readonly how: string;
+
+  constructor(place: string, how: string) {
+    super('adapter', `${place}: this step of "given" ${how}`);
+    this.how = how;
+  }
+}
+
+/** Waits for work that takes steps of `given`. Returns false if one of them fails, or if the work itself returns false. */
+export async function isPossible(work: Promise<unknown>): Promise<boolean> {
+  try {
+    return (await work) !== false;
+  } catch (error) {
+    if (error instanceof Unprepared) return false;
+    throw error;
+  }
+}
+
+/** What the server lists for the order; undefined if the file has no `list`, or it needs an id that is not known. */
+export async function readRecord(session: Session, order: ClientOrder): Promise<(RecordReading & Listed) | undefined> {
+  const { effect, customer, ids } = order;
+  const list = routeOf(effect, 'list');
+  if (list === undefined) return undefined;
+  const lacksValue = customer === undefined ? needsId(list) && ids.length === 0 : !session.requests.canSend(order);
+  if (lacksValue) return undefined;
+  const { values } = session.requests.message(order, 'list');
+  /** An empty `where` selects every item. */
+  const selection = isAboutOwnOrder(session, order, list) ? { where: {}, ...list } : list;
+  const answer = await read(session, order);
+  const found = listed(effect, selection, answer, values, session.context.lookups);
+  return { ...found, effect: effect.name, order: order.name };
+}
+
+/**
+ * If a query carries the customer's cookie, or a value that the customer has kept, its whole response is about that customer's
+ * order.
+ */
+function isAboutOwnOrder({ server }: Session, { customer }: ClientOrder, list: Route): boolean {
+  if (customer === undefined) return false;
+  const sendsCookie = list.call !== undefined && customer.cookie !== undefined;
+  const placeholders = placeholdersIn(JSON.stringify([list, list.call && server.headers]));
+  return sendsCookie || placeholders.some((name) => customer.has(name));
+}
+
+/** What the list has for each of the orders that it can be asked about. */
+export async function sightOf(session: Session, orders: readonly ClientOrder[]): Promise<Sighting['values']> {
+  const values = new Map<string, SightedValue>();
+  for (const order of orders) {
+    const found = await readRecord(session, order);
+    if (found !== undefined) values.set(order.name, found.summary);
+  }
+  return values;
+}
+
+/** Runs a command, or a query to the database. */
+export async function askLocally(
+  context: RunContext,
+  name: string,
+  { run = '', sql }: Route,
+  values: Values,
+): Promise<Pick<Answer, 'text' | 'json'>> {
+  if (sql !== undefined && context.database !== undefined) {
+    context.watchdog.watch(`the query of ${name}`, false);
+    return context.until(context.database.query(name, sql, values));
+  }
+  const text = await context.helper(name, run, values);
+  return { text, json: jsonIn(text) };
+}
+
+/** Sends a step (`do`) or a query (`list`). The log may note when that happened, as an aside, but gets no event. */
+async function ask(session: Session, order: ClientOrder, verb: 'do' | 'list'): Promise<Answer> {
+  const { context } = session;
+  const message = session.requests.message(order, verb);
+  const { at, place } = order.effect;
+  if (context.tracer?.isReading !== true) await session.process.ensureRunning();
+  if (isLocal(message.route)) {
+    const asked = askLocally(context, place?.join('/') ?? 'list', message.route, message.values);
+    const isCommand = message.route.run !== undefined;
+    const output = await (isCommand ? context.log.aside(verb === 'do' ? 'given' : 'query', asked) : asked);
+    return { status: 200, ...output };
+  }
+  /** A step with `at` goes to that provider, and not to the program. */
+  const client = at === undefined ? session.client : httpClient(context, { port: context.site.ports.get(at) });
+  context.watchdog.watch(`the request ${routeText(message.route)}`);
+  const answer = context.until((await client.prepare(message))().answer);
+  return verb === 'do' ? context.log.aside('given', answer) : answer;
+}
+
+/** Takes a step that must succeed, and returns its answer. */
+export async function take(session: Session, order: ClientOrder): Promise<Answer> {
+  const { effect, customer } = order;
+  const { route, values } = session.requests.message(order, 'do');
+  const answer = await ask(session, order, 'do');
+  const reply = { ...answer, status: answer.status ?? 500 };
+  const isOfProgram = effect.at === undefined && !isLocal(route);
+  const meaning = meaningOf(reply, isOfProgram ? session.responses.meaningsOf(route) : [route], values);
+  const doesStatusDecide = meaning === undefined && route.done === undefined;
+  const isDone = meaning === 'done' || (doesStatusDecide && reply.status < 400);
+  const how = answer.status === null ? 'got no reply' : `was answered ${answerText(reply)}`;
+  if (!isDone) throw new Unprepared(placeOf(session.context.spec, effect.place ?? []), how);
+  if (isOfProgram) customer?.takeCookies(answer);
+  session.responses.keep(order, route, answer);
+  return answer;
+}
+
+/** Takes the steps of `given` again that look like a login, since a login may expire while time passes. */
+export async function logInAgain(session: Session, order: ClientOrder, loginPattern = LOGIN): Promise<void> {
+  for (const step of session.context.spec.given) {
+    const text = step.routes.map(({ path, graphql = '' }) => `${path} ${graphql}`).join();
+    const isLogin = loginPattern.test(text) && !REGISTRATION.test(text) && step.at === undefined;
+    if (!isLogin) continue;
+    /** A step with `once` was taken by the staff, and not by this customer. */
+    const staff = step.once ? order.customer?.staff : undefined;
+    await take(session, { ...order, effect: step, ...(staff && { customer: staff }), keyName: `${step.name}-again` });
+  }
+}
+
+/** Sends a query, and returns its response. A 404 means that the order has no items, but for an invariant it is an error. */
+export async function read(session: Session, order: ClientOrder): Promise<Pick<Answer, 'text' | 'json'>> {
+  const list = session.requests.message(order, 'list').route;
+  const first = await ask(session, order, 'list');
+  const isLoggedOut = session.context.time !== undefined && LOGGED_OUT.includes(first.status ?? 0);
+  if (isLoggedOut) await logInAgain(session, order, POSSIBLE_LOGIN);
+  const { status, text, json } = isLoggedOut ? await ask(session, order, 'list') : first;
+  const isInvariant = order.effect.place?.[0] === 'always';
+  if (status === 404 && !isInvariant) return { text: '', json: undefined };
+  if (status === null || outcomeOfStatus(status) !== 'ok')
+    throw new CouldNotRun(
+      'target',
+      `${routeText(list)} got ${status === null ? 'no reply' : `an error: ${excerpt(text)}`}`,
+    );
+  return { text, json };
+}

@@ -1,0 +1,113 @@
+/**
+ * Reads an application's records, which are its books and its invariants, for each of its customers. A *snapshot* is one reading of
+ * them all, and goes into the history. A *sighting* is a reading of a single record while a failure is replayed.
+ */
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import { pointedAt } from '../../io/values.ts';
+import { placeOf } from '../file/lookups.ts';
+import { type Action, type Effect, type Invariant, routeOf } from '../file/spec.ts';
+import { stateOf } from '../history/counts.ts';
+import type { InvariantReading, RecordReading, Snapshot } from '../history/history.ts';
+import { isNothing, oneLine, type Sighting } from '../history/records.ts';
+import { orderOf } from './client-order.ts';
+import type { Customer } from './customer.ts';
+import { read, readRecord, sightOf } from './queries.ts';
+import type { RunContext } from './run-context.ts';
+import type { Session } from './session.ts';
+
+export class RecordReader {
+  /** What the steps of `given` have left. It is undefined until they are taken. */
+  start: Snapshot | undefined;
+  private readonly context: RunContext;
+  private readonly session: Session;
+
+  constructor(session: Session) {
+    this.context = session.context;
+    this.session = session;
+  }
+
+  /** Without `given` the books are empty, and only an invariant with `unchangedAfter` needs its first value. */
+  async readStart(customers: readonly Customer[]): Promise<void> {
+    const { spec, events } = this.context;
+    const eventCount = events.length;
+    const records = spec.given.length === 0 ? [] : await this.readBooks(customers);
+    const compared = spec.always.filter(({ unchangedAfter }) => unchangedAfter !== undefined);
+    const invariants = await this.readInvariants(compared, customers);
+    this.start = { moment: 'start', eventCount, records, invariants };
+  }
+
+  async snapshot(moment: Snapshot['moment'], customers: readonly Customer[]): Promise<Snapshot> {
+    const { spec, events, lookups } = this.context;
+    const eventCount = events.length;
+    const records = await this.readBooks(customers);
+    for (const { name, place = [], unchangedAfter } of spec.always) {
+      const hasFirstValue = this.start?.invariants.some((each) => each.name === name);
+      if (unchangedAfter !== undefined && !hasFirstValue)
+        lookups.miss([...place, 'unchangedAfter'], `${name} needs a value that no step has kept`, true);
+    }
+    const due = spec.always.filter(({ eventually }) => eventually !== true || moment !== 'idle');
+    return { moment, eventCount, records, invariants: await this.readInvariants(due, customers) };
+  }
+
+  /** Whether the books have what the action claims. */
+  async isBooked({ claims }: Action, customer: Customer): Promise<boolean> {
+    const books = await this.readBooks([customer]);
+    return books.some(({ effect, changes }) => claims.get(effect) === stateOf(changes));
+  }
+
+  /** For the tracer: what one book or invariant says at the moment. */
+  async sight(record: Effect, customers: readonly Customer[]): Promise<Sighting['values']> {
+    const invariant = this.context.spec.always.find((each) => each === record);
+    if (invariant === undefined) {
+      const orders = customers.map((customer) => orderOf(customer, record));
+      return sightOf(this.session, orders);
+    }
+    const values = (await this.readInvariants([invariant], customers)).map(({ value }) => value);
+    if (values.length === 0) return new Map();
+    if (invariant.unchangedAfter !== undefined) return new Map([['', { text: oneLine(values[0]) }]]);
+    const isBroken = !values.every(isNothing);
+    return new Map([['', { text: isBroken ? 'broken' : 'true', isBroken }]]);
+  }
+
+  private async readBooks(customers: readonly Customer[]): Promise<readonly RecordReading[]> {
+    const readings: RecordReading[] = [];
+    for (const customer of customers)
+      for (const book of this.context.spec.books) {
+        const reading = this.canRead(book, customer)
+          ? await readRecord(this.session, orderOf(customer, book))
+          : undefined;
+        if (reading !== undefined) readings.push(reading);
+      }
+    return readings;
+  }
+
+  /** An invariant that is compared with its first value is read only for the first customer. */
+  private async readInvariants(invariants: readonly Invariant[], customers: readonly Customer[]) {
+    const readings: InvariantReading[] = [];
+    for (const invariant of invariants)
+      for (const customer of invariant.unchangedAfter === undefined ? customers : customers.slice(0, 1))
+        if (this.canRead(invariant, customer))
+          readings.push({ name: invariant.name, value: await this.valueOf(invariant, customer) });
+    return readings;
+  }
+
+  /** Whether the customer has the values that the query needs. If that is so in no run, nothing was checked, and no case passes. */
+  private canRead(query: Effect, customer: Customer): boolean {
+    const { lookups } = this.context;
+    const { name, place = [] } = query;
+    const canSend = this.session.requests.canSend(orderOf(customer, query));
+    if (canSend) lookups.find(place);
+    else lookups.miss(place, `${name} was never read: it needs a value that no answer had`, true);
+    return canSend;
+  }
+
+  private async valueOf(invariant: Invariant, customer: Customer): Promise<unknown> {
+    const { text, json } = await read(this.session, orderOf(customer, invariant));
+    const pointer = routeOf(invariant, 'list')?.each;
+    if (pointer === undefined) return json === undefined ? text.trim() : json;
+    const value = pointedAt(json, pointer);
+    if (value !== undefined) return value;
+    const place = placeOf(this.context.spec, invariant.place ?? []);
+    throw new CouldNotRun('adapter', `${place}: the answer for ${invariant.name} has nothing at "${pointer}"`);
+  }
+}

@@ -1,0 +1,290 @@
+/**
+ * A *run* is one execution of the program under one schedule of faults. Its context has what every run needs, whatever its driver:
+ * a new order, the providers, the stores, the clock, the log, the fault points, the watchdog and the processes. Each of these has a
+ * file of its own. This class creates them and connects them to each other.
+ *
+ * The search makes a context, calls `run` with a driver, takes the `history`, and calls `end`. Meanwhile the providers and stores
+ * call back for each call of the program: `meet` before it is carried out, `faultAt` for its fault, and `record` for its event.
+ */
+import { randomBytes } from 'node:crypto';
+import { refuseDaemonOfSetup } from '../../harness/power/run.ts';
+import type { FaultName, FaultSchedule } from '../../harness/search/faults.ts';
+import { wallTime } from '../../io/clock.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Values } from '../../io/values.ts';
+import { Time } from '../clock/time.ts';
+import type { Database } from '../database/database.ts';
+import { Lookups, nearestOf } from '../file/lookups.ts';
+import { longOutageOf, type OutageLimits, usualOutageOf } from '../file/outages.ts';
+import type { Action, Spec } from '../file/spec.ts';
+import type { Event, Exposure, Phase, WorkerName } from '../history/events.ts';
+import type { History } from '../history/history.ts';
+import { queryFor } from '../history/records.ts';
+import { Provider } from '../provider/provider.ts';
+import type { Call } from '../provider/request.ts';
+import { type Arrival, CAN_TELL_CALLERS } from '../sandbox/callers.ts';
+import type { Program } from '../sandbox/program.ts';
+import type { Site } from '../sandbox/site.ts';
+import type { Deployment } from './deployment.ts';
+import { type ClientHistory, type Driver, EMPTY_RECORDING, type Recording } from './driver.ts';
+import { EventLog } from './event-log.ts';
+import { FaultPoints } from './fault-points.ts';
+import { scrubbedIn, valueIn } from './placeholders.ts';
+import { Polls } from './polls.ts';
+import { Processes } from './processes.ts';
+import { QueuedWork } from './queued-work.ts';
+import type { Baseline, RunOptions, Watcher } from './run-options.ts';
+import { startServices } from './services.ts';
+import { offerSyncs } from './sync-points.ts';
+import { Tracer } from './tracer.ts';
+import { Halted, Watchdog } from './watchdog.ts';
+import { WorkerRaces } from './worker-races.ts';
+import { Workers } from './workers.ts';
+
+export class RunContext {
+  // These come from `RunOptions`, which explains them.
+  readonly spec: Spec;
+  readonly here: string;
+  readonly deployment: Deployment;
+  readonly schedule: FaultSchedule;
+  readonly root: Baseline | undefined;
+  readonly action: Action | undefined;
+  readonly beside: string | undefined;
+  readonly isHurried: boolean;
+  readonly isOutageLong: boolean;
+  readonly earlyActions: readonly string[];
+  readonly awaitedActions: readonly string[];
+  readonly joblessActions: readonly string[];
+  readonly skipsWaitForPayment: boolean;
+
+  /** It makes the names and ids of this run differ from those of every other. */
+  readonly nonce = randomBytes(5).toString('hex');
+  readonly order = `order-${this.nonce}`;
+  readonly log = new EventLog();
+  readonly faults: FaultPoints;
+  readonly watchdog: Watchdog;
+  readonly processes: Processes;
+  readonly workers: Workers = new Workers(this);
+  readonly queue: QueuedWork = new QueuedWork(this);
+  readonly races: WorkerRaces = new WorkerRaces(this);
+  readonly polls: Polls;
+  readonly lookups: Lookups;
+  readonly provider: Provider;
+  /** Undefined without a clock. */
+  readonly time: Time | undefined;
+  /** Only in the replay of a failure. */
+  readonly tracer: Tracer | undefined;
+  /** How long each action took that is a command. */
+  readonly commandMs: Record<string, number> = {};
+  private driver: Driver | undefined;
+
+  /** The values of the placeholders. */
+  readonly values: Values = (name) => valueIn(this, name);
+  /** Takes the names, ports and folders that are new in every run out of a text. */
+  readonly scrubbed = (text: string): string => scrubbedIn(this, text);
+  /** What the program's clock shows, in ms since 1970. */
+  readonly now = (): number => wallTime() + this.deployment.offset;
+
+  constructor(options: RunOptions) {
+    const { spec, deployment, schedule, root } = options;
+    this.spec = spec;
+    this.here = options.here;
+    this.deployment = deployment;
+    this.schedule = schedule;
+    this.root = root;
+    this.action = options.action;
+    this.beside = options.beside;
+    this.isHurried = options.isHurried ?? false;
+    this.isOutageLong = options.isOutageLong ?? false;
+    this.earlyActions = options.earlyActions ?? root?.earlyActions ?? [];
+    this.awaitedActions = options.awaitedActions ?? root?.awaitedActions ?? [];
+    this.joblessActions = options.joblessActions ?? [];
+    this.skipsWaitForPayment = options.skipsWaitForPayment ?? root?.skipsWaitForPayment ?? false;
+    this.faults = new FaultPoints(schedule, (place) => this.time?.spares(place) === true);
+    this.watchdog = new Watchdog(spec.limits.runMs, this.log, this.faults);
+    this.processes = new Processes(this, this.log, this.watchdog, () => this.provider.endOutages());
+    this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routine, {
+      isIdle: () => this.phase === 'background' && !this.faults.isQuerying,
+      isClockJumping: () => this.time?.isPassing === true,
+    });
+    this.lookups = new Lookups(spec);
+    this.provider = new Provider(this);
+    this.time = deployment.followers && new Time(this, deployment.followers, options.grain ?? 'coarse');
+    const traced = queryFor(options.traced ?? null, spec);
+    this.tracer = traced && new Tracer(this, traced, () => this.driver?.sight?.(traced));
+    this.takeOverSite(options.watcher);
+  }
+
+  /** This is the first run of a search, which has no faults. Every later one is given its result as `root`. */
+  get isFaultless(): boolean {
+    return this.root === undefined;
+  }
+
+  get site(): Site {
+    return this.deployment.site;
+  }
+
+  get database(): Database | undefined {
+    return this.deployment.database;
+  }
+
+  /** The latest start of the program under test, which kills hit. */
+  get target(): Program | undefined {
+    return this.deployment.target;
+  }
+
+  /** Opens the stores, starts the services, and lets the driver run. If that cannot be done, the watchdog has the reason. */
+  async run(driver: Driver): Promise<Recording> {
+    const { spec, deployment } = this;
+    this.driver = driver;
+    try {
+      for (const store of deployment.stores) await this.until(store.open(this));
+      await startServices(this);
+      if (spec.setup !== undefined && this.incarnation === 0) {
+        await this.helper('setup', spec.setup);
+        await refuseDaemonOfSetup(deployment.dir);
+      }
+      deployment.machine?.settle();
+      offerSyncs(this);
+      return await driver.run();
+    } catch (error) {
+      if (error instanceof CouldNotRun) this.refuse(error);
+      else if (!(error instanceof Halted) && !this.signal.aborted) throw error;
+      return EMPTY_RECORDING;
+    }
+  }
+
+  /** The history up to now. */
+  history({ orders, operations, snapshots, clientFault }: ClientHistory, hasPreparedTransaction = false): History {
+    return {
+      events: [...this.log.events],
+      orders,
+      operations,
+      snapshots,
+      asides: this.log.asides,
+      isFaultless: this.isFaultless,
+      clientFault,
+      hasClockJumped: this.time?.jumpMs !== undefined,
+      ...(this.isOutageLong && { hasLongOutage: true }),
+      hasRecovered: this.phase === 'recover',
+      hasPreparedTransaction,
+      limit: this.watchdog.limit,
+    };
+  }
+
+  end(): void {
+    this.watchdog.stopWatching();
+    this.watchdog.halt();
+    this.log.phase = undefined;
+    this.deployment.leave(this.nonce);
+  }
+
+  subjectOf(call: Call, worker?: WorkerName): string | undefined {
+    return this.driver?.subjectOf(call, worker);
+  }
+
+  /**
+   * Awaited before a call of the program is carried out. The call may be held here for three things, in this order: a reading
+   * of the tracer; the end of open requests, if the worker has made it; and a race. No virtual time passes meanwhile, unless a
+   * race lets it.
+   */
+  meet(arrival: Arrival): Promise<void> {
+    const holdForRace = () => {
+      this.faults.noticeCaller(arrival);
+      return this.driver?.meet?.(arrival) ?? this.races.holdIfDue(arrival);
+    };
+    const holdForRequestsAndRace = () => this.races.awaitResponses(arrival).then(holdForRace);
+    const hold = arrival.worker === undefined ? holdForRace : holdForRequestsAndRace;
+    const traceAndHold = () => this.tracer?.holding(hold) ?? hold();
+    return this.time?.keeper.holding(traceAndHold) ?? traceAndHold() ?? Promise.resolve();
+  }
+
+  /**
+   * Kills the worker that has made a call, or else the program under test. The worker is killed with it if the system cannot tell
+   * who has made a call, and beside a script, where every kill is meant for the worker.
+   */
+  async killCaller(worker: WorkerName | undefined): Promise<void> {
+    if (worker !== undefined) return this.workers.kill(worker);
+    const hitsWorker = !CAN_TELL_CALLERS || this.spec.server === undefined;
+    await Promise.all([this.processes.kill(), hitsWorker && this.workers.kill()]);
+  }
+
+  outageLimitsOf(fault: FaultName): OutageLimits {
+    return this.isOutageLong ? longOutageOf(this.spec, fault) : usualOutageOf(this.spec);
+  }
+
+  /** Waits for work of the program. Under a clock, its sleeps are skipped meanwhile. */
+  hurrying<T>(work: Promise<T>): Promise<T> {
+    return this.time?.keeper.hurrying(work, this.time.length) ?? work;
+  }
+
+  /** Holds a response for so long, or until its connection is `closed`. Under a clock, that takes no real time. */
+  delay(ms: number, closed: Promise<unknown>): Promise<unknown> {
+    return this.time?.keeper.delay(ms, closed) ?? Promise.race([this.pause(ms), closed]);
+  }
+
+  /** Whether the call that was just offered at this place could have got a fault. `faults` are those that the user allows there. */
+  exposureAt(place: string, faults: readonly FaultName[]): Exposure {
+    return { point: this.faults.latestId(place), isExcluded: faults.length === 0 };
+  }
+
+  /** From now on, what the program sends to the ports of the site belongs to this run. */
+  private takeOverSite(watcher: Watcher | undefined): void {
+    const { deployment, spec } = this;
+    this.site.visitor = {
+      request: (service, raw, response) => {
+        watcher?.request(service, raw, this.order);
+        deployment.notice(raw);
+        if (raw.method !== 'GET') deployment.machine?.committed(`${service} was called`);
+        deployment.credentials.addCall(raw, spec.services.find(({ name }) => name === service)?.key);
+        this.provider.receive(service, raw, response);
+      },
+      unknownHost: (name) => {
+        watcher?.unknownHost(name);
+        const hosts = spec.services.flatMap(({ host }) => host ?? []);
+        const why = `the program tried to reach ${name}, which the file does not name${nearestOf(name, hosts)}: add a service with this "host"`;
+        this.refuse(new CouldNotRun('adapter', why));
+      },
+      refused: (why) => this.refuse(new CouldNotRun('target', why)),
+    };
+  }
+
+  // The providers, the stores and the clock each declare what they need of a run, as an interface `Host`.
+  // The rest of this class implements those interfaces, by delegating to the log, the fault points, the watchdog and the processes.
+
+  readonly record: EventLog['record'] = (event) => this.log.record(event);
+  readonly inBackground: EventLog['inBackground'] = (work) => this.log.inBackground(work);
+  readonly faultAt: FaultPoints['offer'] = (place, faults) => this.faults.offer(place, faults);
+  readonly until: Watchdog['until'] = (work) => this.watchdog.until(work);
+  readonly pause: Watchdog['pause'] = (ms) => this.watchdog.pause(ms);
+  readonly disturbed: Watchdog['disturbed'] = (ms) => this.watchdog.disturbed(ms);
+  readonly refuse: Watchdog['refuse'] = (problem) => this.watchdog.refuse(problem);
+  readonly halt: Watchdog['halt'] = (problem) => this.watchdog.halt(problem);
+  readonly flooded = (): void => this.watchdog.endAt({ kind: 'calls' });
+  readonly start: Processes['start'] = (...args) => this.processes.start(...args);
+  readonly helper: Processes['runHelper'] = (...args) => this.processes.runHelper(...args);
+
+  get events(): readonly Event[] {
+    return this.log.events;
+  }
+
+  get phase(): Phase | undefined {
+    return this.log.phase;
+  }
+
+  get isRecordingStatements(): boolean {
+    return this.log.isRecordingStatements;
+  }
+
+  get isTrying(): boolean {
+    return this.faults.isTrying;
+  }
+
+  get signal(): AbortSignal {
+    return this.watchdog.signal;
+  }
+
+  get incarnation(): number {
+    return this.processes.incarnation;
+  }
+}

@@ -1,0 +1,70 @@
+/** What the search gives to one run. Its first run has no faults, and is called the *root*. Later runs get what that has learnt. */
+import type { FaultSchedule } from '../../harness/search/faults.ts';
+import type { Point } from '../../harness/search/tree.ts';
+import type { Grain } from '../file/lengths.ts';
+import type { Action, Spec } from '../file/spec.ts';
+import type { RawRequest } from '../provider/request.ts';
+import type { Deployment } from './deployment.ts';
+
+export interface RunOptions {
+  readonly spec: Spec;
+  readonly deployment: Deployment;
+  /** The folder of the file. */
+  readonly here: string;
+  readonly schedule: FaultSchedule;
+  /** Undefined if this is the run without faults. */
+  readonly root: Baseline | undefined;
+  readonly watcher: Watcher | undefined;
+  /** The action that this run is about, if the file has actions. */
+  readonly action?: Action | undefined;
+  /** The name of a concurrent request that is prepared but not sent. Such a run finds the points at which it could be sent. */
+  readonly beside?: string | undefined;
+  /** Nothing is expected after the last response, so the run waits for the program only if it finds a violation. */
+  readonly isHurried?: boolean;
+  /** The fingerprints of the transactions that are polls. By default, those that `root` has found. */
+  readonly pollingTransactions?: readonly string[] | undefined;
+  /** The schedule's outage lasts longer than usual, so that the program gives up. */
+  readonly isOutageLong?: boolean;
+  /** The actions that cancel a job, and are refused once it is done. By default, those that `root` has found. */
+  readonly earlyActions?: readonly string[] | undefined;
+  /** The actions whose job a later action needs, although the checker does not miss it. By default, those that `root` has found. */
+  readonly awaitedActions?: readonly string[] | undefined;
+  /** The actions whose response promises a job, although none follows. A run without faults does not wait for one. */
+  readonly joblessActions?: readonly string[] | undefined;
+  /** The worker is not waited for to book a payment that a later request learns of. By default, as in `root`. */
+  readonly skipsWaitForPayment?: boolean | undefined;
+  /** How large the steps of the clock are. */
+  readonly grain?: Grain;
+  /** The name of a book, list or invariant that is read at each step. */
+  readonly traced?: string | undefined;
+}
+
+/** What the run without faults, the root of the search, has learnt about the program. */
+export interface Baseline {
+  readonly points: readonly Point[];
+  /** The program called its services after it had responded. */
+  readonly hasBackground: boolean;
+  /** The shapes of its successful responses (see `response-shapes.ts`), and the forms of key that the server took. */
+  readonly answers: readonly string[];
+  /** For each action that is a command, how long it took. */
+  readonly commandMs?: Readonly<Record<string, number>> | undefined;
+  /** For each effect, the orders that a script asked for. */
+  readonly orders: Readonly<Record<string, readonly string[]>>;
+  /** The kinds of calls that came while no request was open. */
+  readonly jobs: readonly string[];
+  /** These three are explained in `RunOptions`. */
+  readonly pollingTransactions?: readonly string[] | undefined;
+  readonly earlyActions?: readonly string[] | undefined;
+  readonly awaitedActions?: readonly string[] | undefined;
+  readonly skipsWaitForPayment?: boolean | undefined;
+  /** How long the worker may take to notice a job. */
+  readonly pollMs?: number | undefined;
+  /** The program did not respond, or end, while its job was held. */
+  readonly waitsForJob?: boolean | undefined;
+}
+
+/** Is told of every call that the program makes to the outside, even of one that the harness refuses. */
+export interface Watcher {
+  request(service: string, raw: RawRequest, order: string): void;
+  unknownHost(name: string): void;
+}

@@ -1,0 +1,262 @@
+/**
+ * Drives a script, which is a program that makes its calls and exits. Its exit code or its output is its *claim*, such as
+ * `done` or `failed`. While the claim is `unknown`, as after a kill, the script is started again. Then its worker, late calls
+ * and `recover` get their time, and the lists of its own stores are read.
+ */
+import { preciseTime } from '../../io/clock.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import { accountsOf } from '../check/accounts.ts';
+import { MINUTE, SECOND } from '../file/lengths.ts';
+import { retryWindowOf } from '../file/lifetimes.ts';
+import { allowed, isLocal, routeOf } from '../file/spec.ts';
+import { countsOf } from '../history/counts.ts';
+import { callsIn, changesIn, type Event, hasStoredError, PROGRAM } from '../history/events.ts';
+import type { Operation, OperationOutcome, RecordReading, Snapshot } from '../history/history.ts';
+import { sameOf } from '../provider/ledger.ts';
+import { memoryHint, type Program } from '../sandbox/program.ts';
+import type { ClientHistory, Driver, Recording } from './driver.ts';
+import { needsIdleReading, takeIdleReading } from './idle-reading.ts';
+import { listed } from './items.ts';
+import { askLocally } from './queries.ts';
+import { awaitQuiet } from './quiet.ts';
+import type { RunContext } from './run-context.ts';
+import { askedOrders, ordersOfScript, whyIncomparable } from './script-orders.ts';
+import { claimOf, lookUpOutcomeTexts, type ScriptClaim } from './script-outcome.ts';
+import { deliverLateCalls, letTimePass, recover } from './settling.ts';
+import { cutPowerAfter } from './sync-points.ts';
+import { Halted } from './watchdog.ts';
+
+const OUTCOME_OF: Readonly<Record<ScriptClaim, OperationOutcome>> = {
+  done: 'ok',
+  failed: 'refused',
+  ended: 'ended',
+  escalated: 'escalated',
+  unknown: 'unknown',
+};
+
+/**
+ * Under a clock, so much time passes before each restart. The script may have failed on a lease of an earlier start, which must
+ * expire.
+ */
+const RESTART_DELAYS_MS = [61 * SECOND, 6 * MINUTE, 31 * MINUTE];
+/** With these the shell says that it could not find or run the command. */
+const NOT_STARTED = [126, 127];
+
+/**
+ * The start has changed nothing, and has met an error that a provider has stored under its key. Every restart would do the
+ * same.
+ */
+const wasInVain = (events: readonly Event[]): boolean =>
+  hasStoredError(events) && events.flatMap(changesIn).length === 0;
+
+export class ScriptDriver implements Driver {
+  readonly subjectOf = sameOf;
+  private readonly context: RunContext;
+  /** What each start has claimed. The last one counts. */
+  private readonly claims: ScriptClaim[] = [];
+  private readonly snapshots: Snapshot[] = [];
+  private lastStart: Program | undefined;
+  /** When the last start has ended. */
+  private endedAt: number | undefined;
+
+  constructor(context: RunContext) {
+    this.context = context;
+  }
+
+  async run(): Promise<Recording> {
+    const { context } = this;
+    const { spec, isFaultless } = context;
+    try {
+      await context.faults.within({ name: '' }, async () => {
+        await context.queue.startWorker();
+        await this.runUntilOutcome();
+        await this.awaitWorker();
+        if (needsIdleReading(context)) await this.readListsWhenIdle();
+        await letTimePass(context);
+      });
+      await deliverLateCalls(context);
+      await recover(context);
+      /** A slow worker may do its work only now, and then its statements must be seen to have got no faults. */
+      this.snapshots.push(await context.log.recordingStatements(() => this.readLists('end')));
+    } catch (error) {
+      if (!(error instanceof Halted)) throw error;
+      /** The watchdog has ended the run, so the script's outcome stays unknown. */
+      this.claims.push('unknown');
+    }
+    const problem = this.whyNothingSeen() ?? whyIncomparable(context);
+    if (problem !== undefined) context.refuse(new CouldNotRun('target', problem));
+    const recorded = this.recorded();
+    /** For `ending`: how often each effect is held, applied and reverted. */
+    const counts = accountsOf(spec, context.history(recorded)).map(({ changes }) =>
+      Object.values(countsOf(changes)).join(''),
+    );
+    return {
+      ...recorded,
+      ending: `${this.claims} ${JSON.stringify(counts)}`,
+      ordersByEffect: isFaultless ? askedOrders(context) : {},
+    };
+  }
+
+  private async runUntilOutcome(): Promise<void> {
+    const { spec, faults, events, time, watchdog } = this.context;
+    let restarts = 0;
+    while (restarts <= spec.limits.restarts) {
+      const [faultsBefore, firstEvent] = [faults.injectedCount, events.length];
+      this.lastStart = await this.runOnce();
+      const claim = await this.takeClaim(this.lastStart);
+      this.claims.push(claim);
+      if (claim !== 'unknown' || watchdog.problem !== undefined) return;
+      /** A start that a fault has cut short does not count against the program. */
+      if (faults.injectedCount > faultsBefore) continue;
+      if (wasInVain(events.slice(firstEvent))) return;
+      /** The delay stays far below the lifetime of a key, so that the restart is still a safe retry. */
+      await time?.pass(Math.min(RESTART_DELAYS_MS[restarts] ?? 0, time.length, retryWindowOf(spec) / 32));
+      restarts++;
+    }
+  }
+
+  /** Starts the script, and waits until it and its calls have ended. */
+  private async runOnce(): Promise<Program> {
+    const { context } = this;
+    const { run: command = '', worker } = context.spec;
+    let lingering: Promise<void> | undefined;
+    /** Waits for what the script has left running. The script itself is over, so no fault is injected there. */
+    const linger = () => {
+      lingering = context.faults.within(null, () => awaitQuiet(context));
+      return lingering;
+    };
+    context.provider.endOutages();
+    context.watchdog.watch('the program');
+    /** If the file has a worker, kills hit that, so the script is not started as their target. */
+    const program =
+      worker === undefined
+        ? context.processes.startTarget(command, {}, linger)
+        : context.start(command, {}, context.values, linger);
+    program.process.child.stdin?.end();
+    const exited = program.exited.then((exit) => {
+      this.endedAt = preciseTime();
+      context.races.sendCopy = this.mayBeRunAgain(program) ? () => this.runCopy() : undefined;
+      return exit;
+    });
+    const { code, text } = await context.until(context.hurrying(context.races.track(exited)));
+    await context.time?.downtime;
+    await lingering;
+    if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.said}`);
+    if (worker === undefined) {
+      /** Calls that the script sent just before its end may still be on their way. */
+      await context.site.drained();
+      await context.until(context.provider.idle());
+    }
+    return program;
+  }
+
+  /**
+   * Reads and logs the claim of a start that has ended. The fault `kill-at-exit` is simulated here: the work stays, but the
+   * claim is lost.
+   */
+  private async takeClaim(program: Program): Promise<ScriptClaim> {
+    const { spec, lookups, faults, log, deployment } = this.context;
+    const claim = claimOf(program, spec);
+    if (program.isKilled) return claim;
+    lookUpOutcomeTexts(program, spec, lookups);
+    if (claim !== 'unknown' && faults.offer('exit', allowed(['kill-at-exit'], spec)) !== undefined) {
+      const when = `just before it reports "${claim}"`;
+      log.noteCrash(`is killed ${when}`, `was killed ${when}`);
+      await deployment.machine?.afterKill();
+      return 'unknown';
+    }
+    const exit = `${program.exit?.text}, which means "${claim}"`;
+    const text = program.error === undefined ? exit : `${exit}; stderr: ${program.error}`;
+    log.record({ type: 'note', kind: 'other', party: PROGRAM, text, retold: `the program ${exit}` });
+    /** Beside a worker, only luck would say where in a job the cut comes. */
+    const mayLosePower = claim !== 'unknown' && deployment.machine !== undefined && spec.worker === undefined;
+    if (mayLosePower && faults.offer('the outcome', allowed(['restart'], spec)) !== undefined)
+      await cutPowerAfter(`it has reported "${claim}"`, this.context);
+    return claim;
+  }
+
+  /**
+   * Whether a copy of the script may race with its job. Unless the user has excluded `kill-at-exit`, a script must bear a
+   * second start after `done`.
+   */
+  private mayBeRunAgain(program: Program): boolean {
+    const { spec } = this.context;
+    return claimOf(program, spec) === 'done' && allowed(['kill-at-exit'], spec).length > 0;
+  }
+
+  private async runCopy(): Promise<void> {
+    const { context } = this;
+    const copy = context.start(context.spec.run ?? '', {}, context.values);
+    copy.process.child.stdin?.end();
+    await context.until(copy.exited);
+  }
+
+  private awaitWorker(): Promise<void> {
+    return this.context.queue.finish(async () => {
+      const end = await this.readLists('end');
+      return { ...this.recorded(), snapshots: [...this.snapshots, end] };
+    });
+  }
+
+  /** Under a clock, a second effect in the script's own store might expire before the end. */
+  private async readListsWhenIdle(): Promise<void> {
+    const { context } = this;
+    const process = { awaitIdle: () => awaitQuiet(context) };
+    const read = (moment: Snapshot['moment']) => context.log.aside('query', this.readLists(moment));
+    /** The fault `time-passes` may have been injected at the worker, and then no reading is taken. */
+    if (needsIdleReading(context))
+      this.snapshots.push(...(await takeIdleReading({ context, process }, read, () => this.recorded())));
+  }
+
+  /** Reads the effects that the script has in a store of its own. */
+  private async readLists(moment: Snapshot['moment']): Promise<Snapshot> {
+    const { context } = this;
+    const eventCount = context.events.length;
+    const records: RecordReading[] = [];
+    for (const effect of context.spec.effects) {
+      const list = routeOf(effect, 'list');
+      if (list === undefined || !isLocal(list)) continue;
+      const answer = await askLocally(context, `list of ${effect.name}`, list, context.values);
+      records.push({
+        ...listed(effect, list, answer, context.values, context.lookups),
+        effect: effect.name,
+        order: null,
+      });
+    }
+    return { moment, eventCount, records, invariants: [] };
+  }
+
+  /** If the run without faults shows neither a call nor a listed effect, there is nothing to test. */
+  private whyNothingSeen(): string | undefined {
+    const { isFaultless, events } = this.context;
+    const isListed = this.snapshots.some(({ records }) => records.some(({ changes }) => changes.length > 0));
+    if (!isFaultless || callsIn(events).length > 0 || isListed) return undefined;
+    return `the program made no call that reached the harness; it ${this.lastExit()}${memoryHint()}`;
+  }
+
+  /** How the last start has ended, with the end of its output. */
+  private lastExit(): string {
+    const { exit, said = '' } = this.lastStart ?? {};
+    if (exit === undefined) return '';
+    return said === '' ? exit.text : `${exit.text}: ${said}`;
+  }
+
+  /** All starts together are one operation, which is meant to apply every effect. */
+  private recorded(): ClientHistory {
+    const operation: Operation = {
+      name: PROGRAM,
+      verb: 'do',
+      order: null,
+      claims: Object.fromEntries(this.context.spec.effects.map(({ name }) => [name, 'stands'])),
+      outcome: OUTCOME_OF[this.claims.at(-1) ?? 'unknown'],
+      exit: this.lastExit(),
+      ...(this.context.spec.worker !== undefined && { ended: this.endedAt }),
+    };
+    return {
+      orders: ordersOfScript(this.context),
+      operations: [operation],
+      snapshots: this.snapshots,
+      clientFault: null,
+    };
+  }
+}

@@ -1,0 +1,189 @@
+/**
+ * The client of the server under test, for resources and for actions. It behaves as a careful real client would: it retries a
+ * request under the same key until the outcome is *clear*, that is a success or a refusal, and only while a retry is safe. After a
+ * `pending` response it waits for the work behind it. Each try becomes an event of the history.
+ */
+import { preciseTime } from '../../io/clock.ts';
+import { SOON_MS } from '../clock/time.ts';
+import { isFirst, routeText, type ServerSpec, type WritingVerb } from '../file/spec.ts';
+import { type CallEvent, CLIENT, callsIn, isFault, NO_REPLY, type Outcome, PROGRAM } from '../history/events.ts';
+import { hasFaultAtWorker } from '../history/jobs.ts';
+import { type Client, type ClientOf, type Message, pathOf, type Sending } from './client.ts';
+import type { ClientOrder, Variation } from './client-order.ts';
+import { Deliveries } from './deliveries.ts';
+import type { ReadHistory } from './driver.ts';
+import { awaitQuiet } from './quiet.ts';
+import { RequestBuilder, requiredRoute } from './request-builder.ts';
+import { ResponseReader } from './response-reader.ts';
+import type { RunContext } from './run-context.ts';
+import { ServerProcess } from './server-process.ts';
+import { awaitBeginning } from './waiting.ts';
+
+/** The pause before each try. */
+const RETRY_MS = [0, 20, 100, 300, 800];
+
+export class Session {
+  readonly context: RunContext;
+  readonly server: ServerSpec;
+  readonly client: Client;
+  readonly process: ServerProcess;
+  readonly requests: RequestBuilder;
+  readonly responses: ResponseReader;
+  /** The webhooks that the providers send to the server. */
+  readonly deliveries: Deliveries;
+  private readonly readHistory: ReadHistory;
+
+  constructor(context: RunContext, clientOf: ClientOf, readHistory: ReadHistory) {
+    this.context = context;
+    this.readHistory = readHistory;
+    this.server = context.spec.server ?? {};
+    this.client = clientOf(context, this.server);
+    this.process = new ServerProcess(context, this.server, this.client);
+    this.requests = new RequestBuilder(context);
+    this.responses = new ResponseReader(context, this.requests, this.client.isMcp);
+    this.deliveries = new Deliveries(context, () => this.process.ensureRunning());
+    context.provider.outbox = this.deliveries;
+  }
+
+  /** A server that was running already is not ours to kill. */
+  get canKill(): boolean {
+    return this.server.url === undefined;
+  }
+
+  /** Whether the tool for this request states `idempotentHint`. */
+  isHinted({ effect }: ClientOrder, verb: WritingVerb): boolean {
+    return this.client.isMcp && this.client.isIdempotent(requiredRoute(effect, verb)) === true;
+  }
+
+  /** Whether the file, a key or the server itself promises that a retry does no harm. */
+  mayRepeat({ effect }: ClientOrder, verb: WritingVerb): boolean {
+    const { time, spec } = this.context;
+    if (time?.isTooLateToRepeat) return false;
+    return (
+      effect.idempotent ?? (spec.key !== undefined || this.client.isIdempotent(requiredRoute(effect, verb)) === true)
+    );
+  }
+
+  /** Connects, and returns a function that sends the request at once. So several requests can leave at the same moment. */
+  async prepare(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<() => Sending<Outcome>> {
+    const { context } = this;
+    await this.process.ensureRunning();
+    await context.tracer?.step();
+    const message = this.requests.message(order, verb, variation);
+    const send = await this.client.prepare(message);
+    const sendWebhookAlong = await this.deliveries.prepareAlong();
+    return () => {
+      const request = this.eventFor(order, verb, message, variation);
+      context.record(request);
+      context.watchdog.watch(`the request ${routeText(message.route)}`);
+      sendWebhookAlong();
+      const { answer, hangUp } = send();
+      const outcome = context.hurrying(answer).then((response) => {
+        request.endedAt = preciseTime();
+        context.provider.endOutages();
+        const read = this.responses.read(order, verb, request, response);
+        return context.tracer?.step().then(() => read) ?? read;
+      });
+      return { answer: context.races.track(outcome), hangUp };
+    };
+  }
+
+  async sendOnce(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<Outcome> {
+    const send = await this.prepare(order, verb, variation);
+    return this.context.until(send().answer);
+  }
+
+  /** Sends the request unless its outcome is clear already, and retries while that is safe and the outcome is not clear. */
+  async sendUntilClear(order: ClientOrder, verb: WritingVerb): Promise<Outcome> {
+    for (const pauseMs of RETRY_MS) {
+      /** It is undefined until the request has been sent. A fault of the client may have sent it already. */
+      const known = order.outcomes[verb];
+      const isClear = known === 'ok' || known === 'refused';
+      const isUnsafeRetry = known !== undefined && !this.mayRepeat(order, verb);
+      if (isClear || isUnsafeRetry || order.isPending === true) break;
+      if (pauseMs > 0) await this.context.pause(pauseMs);
+      await this.sendOnce(order, verb);
+    }
+    if (this.wasKeyRejected() && this.requests.tryNextKeyForm()) {
+      delete order.outcomes[verb];
+      return this.sendUntilClear(order, verb);
+    }
+    await this.deliveries.flush();
+    if (order.isPending === true) await this.awaitPendingOutcome(order, verb);
+    return order.outcomes[verb] ?? 'unknown';
+  }
+
+  /** Waits until the worker has done what the responses so far have promised. It returns at once if the file has no worker. */
+  awaitWorker(): Promise<void> {
+    return this.context.queue.finish(this.readHistory, this.deliveries.tend);
+  }
+
+  /** Without faults, the server has just refused a request because of the form of its key. */
+  private wasKeyRejected(): boolean {
+    const { isFaultless, events } = this.context;
+    const last = callsIn(events).findLast(({ from }) => from === CLIENT);
+    return isFaultless && last?.outcome === 'refused' && last.demands === 'key' && last.key !== null;
+  }
+
+  /**
+   * Waits for the work behind a `pending` response. Without a fault, the request then counts as a success, and the checker
+   * demands its effects. After a fault it may have failed, so the client sends it again to learn the outcome.
+   */
+  private async awaitPendingOutcome(order: ClientOrder, verb: WritingVerb): Promise<void> {
+    const { context } = this;
+    if (order.isSentAhead === true) return;
+    if (context.spec.worker === undefined) {
+      await this.process.awaitIdle(SOON_MS);
+      await awaitBeginning(context, order.effect, () => this.process.awaitIdle());
+    } else await this.awaitWorker();
+    if (order.isLeft === true) return;
+    /** With actions, a concurrent request is a fault too, although no event is marked with it. */
+    const mayHaveMetRequest = order.customer !== undefined && context.faults.injectedCount > 0;
+    const wasUndisturbed = !mayHaveMetRequest && !context.events.some(isFault);
+    if (wasUndisturbed) {
+      order.outcomes[verb] = 'ok';
+      order.isPending = false;
+    } else if (this.mayRepeat(order, verb) && !this.isLeftToWorker(order)) {
+      await this.sendOnce(order, verb);
+      await awaitQuiet(context);
+    }
+  }
+
+  /**
+   * Whether the client must not send a pending request again. A duplicate would queue the job anew, and so hide that the worker has
+   * lost it. It is sent only if no fault has hit the worker, and something else may have decided the request.
+   */
+  private isLeftToWorker({ name, effect }: ClientOrder): boolean {
+    const { spec, events, time } = this.context;
+    if (spec.worker === undefined) return false;
+    const calls = callsIn(events);
+    const isOwn = (call: CallEvent) => call.subject === name && call.effect === effect.name;
+    const firstTry = calls.findIndex((call) => call.from === CLIENT && isOwn(call));
+    const hasMetOtherRequest = calls.slice(firstTry).some((call) => call.from === CLIENT && !isOwn(call));
+    const hasFaultAtProvider = calls.some(({ fault, isStatement }) => fault !== null && !isStatement);
+    const hasTimePassed = time?.jumpMs !== undefined;
+    const mayBeDecidedOtherwise = hasMetOtherRequest || hasFaultAtProvider || hasTimePassed;
+    return hasFaultAtWorker(events) || !mayBeDecidedOtherwise;
+  }
+
+  private eventFor(order: ClientOrder, verb: WritingVerb, message: Message, variation?: Variation): CallEvent {
+    const route = routeText({ ...message.route, path: pathOf(message) });
+    return {
+      type: 'call',
+      from: CLIENT,
+      to: PROGRAM,
+      label: isFirst(verb) ? `${route} for ${order.name}` : route,
+      effect: order.effect.name,
+      verb,
+      subject: order.name,
+      key: message.key,
+      incarnation: this.context.incarnation,
+      fault: null,
+      changes: [],
+      isReplay: false,
+      outcome: 'unknown',
+      reply: NO_REPLY,
+      variation: variation && (variation.key === undefined ? 'payload' : 'key'),
+    };
+  }
+}

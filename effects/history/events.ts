@@ -1,0 +1,253 @@
+/**
+ * The events that a history records. There are three types:
+ * - a `CallEvent` is a request to the program, or a call of the program to a provider or a database, with its response;
+ * - a `LateEvent` is the moment at which an earlier call takes effect after all;
+ * - a `NoteEvent` is anything else, such as a kill, a restart or a step of the clock.
+ */
+import type { FaultName } from '../../harness/search/faults.ts';
+import type { Verb } from '../file/spec.ts';
+import type { Money } from './money.ts';
+
+/** The parties that every run may have. The others are the services, the database and Redis, by their names. */
+export const PROGRAM = 'program';
+export const CLIENT = 'client';
+export const CLOCK = 'clock';
+
+/** The instances of the file's `worker`. The second runs only in a race between two consumers. */
+export const WORKER = 'worker';
+export const SECOND_WORKER = 'second worker';
+export type WorkerName = typeof WORKER | typeof SECOND_WORKER;
+
+/** The `reply` of a request to which no response came. */
+export const NO_REPLY = 'no reply';
+/** The `reply` of a call whose caller had closed the connection when the response was ready. */
+export const HUNG_UP = 'the caller had hung up';
+
+/** Why the mock of a provider has refused a call. */
+export type Failure =
+  | 'declined'
+  | 'not_found'
+  | 'wrong_state'
+  | 'already_exists'
+  | 'key_reused'
+  | 'key_in_use'
+  | 'wrong_amount'
+  | 'wrong_balance'
+  | 'internal';
+
+/** A call that no request is waiting for was made in the background, or by the file's `recover` command. */
+export type Phase = 'background' | 'recover';
+
+/** The state of an effect, in the words of the effects file: it is held, it is applied (`stands`), or it is reverted (`gone`). */
+export type State = 'held' | 'stands' | 'gone';
+
+/** One resource, such as a payment, gets a new state. It has an amount if the file counts amounts. */
+export interface Change extends Money {
+  readonly effect: string;
+  /** The order that it is for. */
+  readonly subject: string;
+  readonly id: string;
+  readonly to: State;
+  /** Only a part is refunded, so the resource keeps its state. */
+  readonly isPart?: true;
+}
+
+/** What a caller can conclude from a response. `busy` means "not now", and after `unknown` it may or may not have happened. */
+export type Outcome = 'ok' | 'refused' | 'busy' | 'unknown';
+
+/** `upkeep` is a statement that changes no data, such as `BEGIN`, or what a database driver or a connection pool sends on its own. */
+export type StatementKind = 'upkeep' | 'read' | 'write' | 'commit';
+
+/** What a statement does to its database. */
+export interface Access {
+  readonly kind: StatementKind;
+  /** The tables that it names; for Redis, the keys. */
+  readonly tables: readonly string[];
+  readonly connection: number | undefined;
+  readonly isInTransaction: boolean;
+}
+
+/** What a database or Redis has responded to a statement. */
+export interface StatementResponse {
+  /** In a few words, for a report: `UPDATE 1`, `nil`, `error 23505`. Code reads the other fields. */
+  readonly text: string;
+  /**
+   * - `ok`: the OK of MySQL, or the OK or 1 of Redis.
+   * - `nothing`: the nil or 0 of Redis.
+   * - `value`: the result of a SELECT, or any other value from Redis.
+   * - `lost`: a fault kept the response from the program. Only its `rowCount` is used then.
+   */
+  readonly kind: 'ok' | 'nothing' | 'value' | 'error' | 'lost' | 'other';
+  /** How many rows were selected or changed, if the server says so. */
+  readonly rowCount?: number;
+}
+
+/** Whether a call of the program could have got a fault. */
+export interface Exposure {
+  /** The id of its fault point. It has none if it came while the harness was injecting no faults. */
+  readonly point: string | undefined;
+  /** The user has excluded every fault that applies to it. */
+  readonly isExcluded: boolean;
+}
+
+interface Recorded {
+  /** When it was recorded. Such times serve only to order the events. A note that a report adds at the end has none. */
+  at?: number;
+  /** It is a poll, or a job that found nothing to do, while the clock was being advanced. Reports leave it out. */
+  isIdle?: true;
+}
+
+/**
+ * A request of the client, a webhook, or a call or statement of the program. It is recorded when the harness lets it through.
+ * The fields that are not `readonly` are filled in as it is carried out and gets its response.
+ */
+export interface CallEvent extends Recorded {
+  readonly type: 'call';
+  readonly from: string;
+  readonly to: string;
+  /** The method and path, or the text of a statement without its values. */
+  readonly label: string;
+  /** The effect or the action that it is for. */
+  readonly effect: string | null;
+  readonly verb: Verb | null;
+  /** The order that it is for; empty if that is not known. */
+  readonly subject: string;
+  /** Its idempotency key. */
+  readonly key: string | null;
+  /** The header or field that looks like a key, if the request has none where the service takes it. */
+  readonly otherKey?: string | undefined;
+  readonly phase?: Phase | undefined;
+  /** Set if a process of the worker has made the call. */
+  readonly worker?: WorkerName | undefined;
+  /** Which start of the program it belongs to, counted from 1. */
+  readonly incarnation: number;
+  readonly fault: FaultName | null;
+  readonly exposure?: Exposure;
+
+  /** When the program sent it. This is before `at` if the harness has paused the call. */
+  sentAt?: number;
+  /** When it was carried out. */
+  doneAt?: number;
+  /** When its response passed the harness, or its connection broke. */
+  endedAt?: number;
+
+  changes: readonly Change[];
+  outcome: Outcome;
+  /** The response in a few words. It is empty if the fault tells what happened. */
+  reply: string;
+  /** The body of the response. A report shows it only if it is untrue, or was likely not understood. */
+  text?: string;
+
+  // Only of calls to a provider:
+  /** The response is the one that was stored under the key. */
+  isReplay: boolean;
+  failure?: Failure | undefined;
+  /** The success is not final: the provider has not decided yet, or its search is behind. */
+  caveat?: 'undecided' | 'stale' | undefined;
+  /** It only prepares a page, on which the customer pays after the program's response. */
+  readonly isPage?: boolean;
+
+  // Only of statements to the database or to Redis:
+  readonly isStatement?: true;
+  readonly access?: Access;
+  /** Set once the server has responded. */
+  response?: StatementResponse;
+  /** The worker sends it also while it has no job: to poll, to wait for one, or as a heartbeat. It gets no fault. */
+  readonly isRoutine?: boolean;
+  /** It has found a lock taken. The lock `lasts` if it never expires, and `lapses` if the harness then lets it expire. */
+  lock?: 'lasts' | 'lapses';
+
+  // Only of requests and webhooks to the program:
+  /** What differs from the usual request of its order. */
+  readonly variation?: 'key' | 'payload' | undefined;
+  /** Of a webhook, such as `payment_intent.succeeded`. */
+  readonly eventType?: string;
+  status?: number;
+  /** Like `reply`, without an id or a body. */
+  briefReply?: string;
+  /** The id that a successful first request has returned. */
+  id?: string | undefined;
+  /**
+   * Set if only the status says that the response is a success. It has an entry for each part of the response: the key is a
+   * digest of that part, and the value is a response matcher that fits it.
+   */
+  shape?: Readonly<Record<string, object>>;
+  /** The body and the Location of a response that is done or pending. No report has it. */
+  shown?: string;
+  /** What the body of an error mentions. */
+  demands?: 'key' | 'signature' | undefined;
+  /** A report must show this response. */
+  readonly isQuoted?: boolean;
+}
+
+/** A request that was on its way has arrived, or one that was pending is decided. */
+export interface LateEvent extends Recorded {
+  readonly type: 'late';
+  readonly call: CallEvent;
+  readonly changes: readonly Change[];
+}
+
+/** Everything that is no call. Code reads the fields, and never the text. */
+export interface NoteEvent extends Recorded {
+  readonly type: 'note';
+  readonly kind: 'crash' | 'restart' | 'other';
+  readonly party: string;
+  /** It follows the name of the party: "is killed". */
+  readonly text: string;
+  /** The same as a whole clause in the past tense, such as "the program was killed", for the text of a cause. */
+  readonly retold?: string;
+  /** A provider lets a hold or a page expire. */
+  readonly isExpiry?: true;
+  /** The client injects a fault of its own here. */
+  readonly isInjection?: true;
+  /** It says that the harness has waited `limits.repairMs` for the worker to make what is missing. */
+  readonly isEndOfWait?: true;
+  /** It tells what the program's books had in the end. */
+  readonly isBookReading?: true;
+  /** The job that begins here. */
+  readonly job?: string;
+  /** Of a step of the clock: its length. */
+  readonly passedMs?: number;
+  /** Of the fault `time-passes`: how much time passed in the steps of the clock that follow. */
+  delayMs?: number;
+}
+
+export type Event = CallEvent | LateEvent | NoteEvent;
+
+export const changesIn = (event: Event): readonly Change[] => (event.type === 'note' ? [] : event.changes);
+
+export const callsIn = (events: readonly Event[]): readonly CallEvent[] =>
+  events.filter((event) => event.type === 'call');
+
+export const isWebhook = ({ from, to }: CallEvent): boolean => to === PROGRAM && from !== CLIENT;
+
+export const isCrash = (event: Event): boolean => event.type === 'note' && event.kind === 'crash';
+
+export const isRestart = (event: Event): boolean => event.type === 'note' && event.kind === 'restart';
+
+export const isFault = (event: Event): boolean => (event.type === 'call' ? event.fault !== null : isCrash(event));
+
+/** The caller cannot tell from the response whether the call took effect. */
+export const isUnclear = ({ outcome }: CallEvent): boolean => outcome === 'unknown' || outcome === 'busy';
+
+/** The client's requests for one order. */
+export const requestsFor = (order: string | null, events: readonly Event[]): readonly CallEvent[] =>
+  callsIn(events).filter(({ from, subject }) => from === CLIENT && subject === order);
+
+/** A provider has stored a 500 under an idempotency key. Every retry gets that error again, so no program can learn the outcome. */
+export const hasStoredError = (events: readonly Event[]): boolean =>
+  callsIn(events).some(({ failure }) => failure === 'internal');
+
+/** The last call that the program made for a request, if that call found a lock taken which never expires. */
+export function lockedOutAt(events: readonly Event[]): CallEvent | undefined {
+  const last = callsIn(events).findLast(({ from, phase }) => from === PROGRAM && phase === undefined);
+  return last?.lock === 'lasts' ? last : undefined;
+}
+
+const TRY_AGAIN = [408, 409, 423, 425, 429];
+
+export function outcomeOfStatus(status: number): Outcome {
+  if (status >= 200 && status < 300) return 'ok';
+  if (TRY_AGAIN.includes(status)) return 'busy';
+  return status >= 400 && status < 500 ? 'refused' : 'unknown';
+}

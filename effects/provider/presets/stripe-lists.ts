@@ -1,0 +1,85 @@
+/** Stripe's lists and searches: their filters, the search language, and paging. */
+import { asText, fieldOf, leavesOf } from '../../../io/values.ts';
+import type { Call } from '../request.ts';
+import { CHARGES, INTENTS, REFUNDS, SESSIONS, type StripeObject } from './stripe-objects.ts';
+
+type Test = (object: StripeObject) => boolean;
+
+const COMPARISONS: Readonly<Record<string, (is: number, bound: number) => boolean>> = {
+  '>': (is, bound) => is > bound,
+  '>=': (is, bound) => is >= bound,
+  '<': (is, bound) => is < bound,
+  '<=': (is, bound) => is <= bound,
+};
+const SIGNS: Readonly<Record<string, string>> = { gt: '>', gte: '>=', lt: '<', lte: '<=' };
+
+const QUOTED = String.raw`"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'`;
+const CLAUSE = new RegExp(
+  String.raw`\s*(?:(AND|OR)\s+)?(-?)([\w.]+)(?:\[(${QUOTED})\])?(>=|<=|[:~<>=])\s*(${QUOTED}|[^\s"']+)`,
+  'giy',
+);
+const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/s, '$2').replace(/\\(.)/g, '$1');
+
+function clauseOf([, , minus, name = '', member, sign = '', written = '']: RegExpMatchArray): Test {
+  const wanted = unquoted(written).toLowerCase();
+  return (object) => {
+    const whole = fieldOf(object, name);
+    const value = member === undefined ? whole : leavesOf(whole).find(([key]) => key === unquoted(member))?.[1];
+    const is = asText(value)?.toLowerCase();
+    const fits =
+      written.toLowerCase() === 'null'
+        ? is === undefined || is === ''
+        : (COMPARISONS[sign]?.(Number(is), Number(wanted)) ??
+          (sign === '~' ? is?.includes(wanted) === true : is === wanted));
+    return fits !== (minus === '-');
+  };
+}
+
+/** `metadata['order']:'7' AND -status:'canceled'`. Undefined for what Stripe refuses: other text, or AND beside OR. */
+export function searchFor(query: string): Test | undefined {
+  const clauses = [...query.matchAll(CLAUSE)];
+  const joins = new Set(clauses.slice(1).map(([, join = 'and']) => join.toLowerCase()));
+  if (clauses.length === 0 || joins.size > 1 || clauses.map(([text]) => text).join('') !== query.trimEnd())
+    return undefined;
+  const tests = clauses.map(clauseOf);
+  return (object) => (joins.has('or') ? tests.some((test) => test(object)) : tests.every((test) => test(object)));
+}
+
+const PAGING = /^(limit|starting_after|ending_before|page|expand)\b/;
+
+const FILTERS: Readonly<Record<string, RegExp>> = {
+  [INTENTS]: /^(created|customer(_account)?)$/,
+  [CHARGES]: /^(created|customer|payment_intent|transfer_group)$/,
+  [REFUNDS]: /^(created|charge|payment_intent)$/,
+  [SESSIONS]: /^(created|customer(_account|_details)?|payment_intent|payment_link|status|subscription)$/,
+};
+
+/** A list has few filters. Only a search finds by metadata, and that may lag. */
+export const unknownFilterIn = ({ route, fields }: Call): string | undefined =>
+  Object.keys(fields).find((name) => !PAGING.test(name) && FILTERS[route.path]?.test(name) === false);
+
+/** A filter holds for an object that lacks its member. `created[gte]` is a bound. */
+export const filterOf =
+  ({ fields }: Call): Test =>
+  (object) =>
+    leavesOf(fields).every(([name, wanted]) => {
+      const compare = COMPARISONS[SIGNS[name.replace(/^created\./, '')] ?? ''];
+      if (compare !== undefined) return compare(Number(object.created), Number(wanted));
+      const is = fieldOf(object, name);
+      return PAGING.test(name) || is === undefined || asText(is) === asText(wanted);
+    });
+
+/** `all`: the newest first. A search pages by a token, which here is the id of the last item. */
+export function pageOf<Item extends { readonly object: StripeObject }>(
+  all: readonly Item[],
+  { fields }: Call,
+): readonly [page: readonly Item[], hasMore: boolean] {
+  const limit = Math.min(100, Math.max(1, Math.floor(Number(fields.limit)) || 10));
+  const indexOf = (id: unknown) => all.findIndex(({ object }) => object.id === id);
+  if (fields.ending_before !== undefined) {
+    const before = all.slice(0, Math.max(0, indexOf(fields.ending_before)));
+    return [before.slice(-limit), before.length > limit];
+  }
+  const after = all.slice(indexOf(fields.starting_after ?? fields.page) + 1);
+  return [after.slice(0, limit), after.length > limit];
+}

@@ -1,0 +1,374 @@
+/** The services of one run as the program meets them: each call is recorded, and gets the fault that is due. */
+import type { ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
+import { CALL_FAULT_NAMES, type CallFaultName, faultNamed } from '../../harness/search/faults.ts';
+import { preciseTime } from '../../io/clock.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import { isNestedTooDeeply, MAX_NESTING } from '../../io/values.ts';
+import { type Time, WAITS, type Wait } from '../clock/time.ts';
+import { type Lookups, nearestOf } from '../file/lookups.ts';
+import { allowed, type Effect, isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
+import {
+  type CallEvent,
+  callsIn,
+  type Event,
+  type Exposure,
+  type Phase,
+  PROGRAM,
+  type WorkerName,
+} from '../history/events.ts';
+import { isProviderWrite } from '../history/points.ts';
+import type { Arrival } from '../sandbox/callers.ts';
+import { Aftermath } from './aftermath.ts';
+import { Backend } from './backend.ts';
+import { type Conditions, Executor } from './executor.ts';
+import { endOf } from './expiry.ts';
+import { lookUpConditions, lookUpFields, otherKeyIn, whyUnread } from './fields.ts';
+import { errorOf, httpExchange, send, type Wire } from './http-exchange.ts';
+import { Ledger, type News, type Thing } from './ledger.ts';
+import { toolRequest } from './mcp.ts';
+import { Pages } from './pages.ts';
+import { isQuirk, quirksAt } from './quirks.ts';
+import { type Call, callOf, httpRequest, type RawRequest, type Request } from './request.ts';
+
+/** What the provider needs of the run. */
+export interface Host extends Conditions {
+  readonly spec: Spec;
+  readonly nonce: string;
+  readonly time: Time | undefined;
+  readonly deployment: { readonly offset: number; readonly upstreams: ReadonlyMap<string, Backend['connect']> };
+  readonly events: readonly Event[];
+  readonly phase: Phase | undefined;
+  readonly isFaultless: boolean;
+  readonly lookups: Lookups;
+  record(event: Event): void;
+  exposureAt(place: string, faults: readonly CallFaultName[]): Exposure;
+  subjectOf(call: Call, worker?: WorkerName): string | undefined;
+  /** Holds a call while another request runs. */
+  meet(arrival: Arrival): Promise<void>;
+  readonly workers: { ownerOf(socket: Socket | null): WorkerName | undefined };
+  readonly polls: { noticeCall(place: string): void };
+  /** The run cannot be judged. */
+  refuse(error: CouldNotRun): void;
+  flooded(): void;
+}
+
+/** Where the providers' news goes, if the program takes webhooks. */
+export interface Outbox {
+  /** `isInCall`: the request that has caused it is not answered yet. */
+  post(news: News, isInCall: boolean): void;
+  /** Awaited between the effect of a call and its answer. */
+  beforeAnswer(): Promise<void>;
+  /** Delivers all that is left. */
+  drain(): Promise<void>;
+}
+
+type Recorded = CallEvent & { readonly fault: CallFaultName | null };
+
+const WRITE_FAULTS = CALL_FAULT_NAMES.filter((name) => !isQuirk(name));
+const READ_FAULTS = CALL_FAULT_NAMES.filter((name) => faultNamed(name).atReads);
+
+export class Provider {
+  /** Reads that the file does not name, and that the mock could not answer. */
+  readonly unknownReads = new Set<string>();
+  /** The effects of which a hold has expired. */
+  readonly lapsed = new Set<string>();
+  readonly pages: Pages;
+  outbox: Outbox | undefined;
+  private isInCall = false;
+  private gate: (() => Promise<void>) | undefined;
+  private readonly host: Host;
+  private readonly ledger: Ledger;
+  private readonly backends: ReadonlyMap<string, Backend>;
+  private readonly executor: Executor;
+  private readonly aftermath: Aftermath;
+  private readonly open = new Set<Promise<void>>();
+  private calls = 0;
+  /** The machine's time at the first news. */
+  private epoch: number | undefined;
+  /** The first request for each thing. */
+  private readonly origins = new WeakMap<Call, CallEvent>();
+  private readonly forgotten = new Set<string>();
+
+  constructor(host: Host) {
+    this.host = host;
+    this.executor = new Executor(host, (work) => this.track(work));
+    this.pages = new Pages(host);
+    this.aftermath = new Aftermath(host, this.pages);
+    this.ledger = new Ledger(
+      host.nonce,
+      (call) => host.subjectOf(call),
+      /** A buyer approves only after the answer has led there, so that news cannot overtake it. */
+      (news) => this.outbox?.post({ ...news, at: this.stamp() }, this.isInCall && news.what !== 'approved'),
+    );
+    this.ledger.now = () => host.now();
+    this.backends = new Map(host.spec.services.map((each) => [each.name, new Backend(each, this.ledger, host.signal)]));
+  }
+
+  get openCalls(): number {
+    return this.open.size;
+  }
+
+  get things(): readonly Thing[] {
+    return this.ledger.things;
+  }
+
+  /** The calls that the program retried until their outage was over. */
+  get outlastedOutages(): ReadonlySet<string> {
+    return this.executor.outlasted;
+  }
+
+  /** In how many ms a hold or a page ends. */
+  get nextExpiry(): number {
+    return Math.min(...this.ledger.things.map((thing) => this.timeLeft(thing)));
+  }
+
+  /** Told of each step of the clock. A page without a preset ends as `failed`. */
+  expire(): void {
+    const { ledger, host } = this;
+    for (const [name, backend] of this.backends)
+      for (const key of backend.forgetKeys()) this.forgotten.add(`${name} ${key}`);
+    for (const thing of ledger.things.filter((each) => this.timeLeft(each) <= 0)) {
+      const [call, party = ''] = [this.origins.get(thing.call), thing.call.effect.at];
+      const hasFailed = thing.state === 'draft' && this.backends.get(party)?.service.preset === undefined;
+      const what = `${thing.effect} ${thing.id} expire`;
+      host.record({
+        type: 'note',
+        kind: 'other',
+        party,
+        text: `lets ${what}`,
+        retold: `${party} let ${what}`,
+        isExpiry: true,
+      });
+      thing.detail = hasFailed ? 'failed' : 'expired';
+      if (hasFailed) ledger.tell({ what: 'failed', thing });
+      const changes = hasFailed ? [] : ledger.move(thing, 'gone');
+      if (changes.length > 0) this.lapsed.add(thing.effect);
+      if (call !== undefined) host.record({ type: 'late', call, changes });
+    }
+  }
+
+  receive(service: string, raw: RawRequest, response: ServerResponse): void {
+    const backend = this.backends.get(service);
+    /** A program that polls must not reach the limit only because the harness waits for it. */
+    if (!this.host.time?.isPassing && (this.host.phase !== 'background' || raw.method !== 'GET')) this.calls++;
+    if (backend === undefined || this.calls > this.host.spec.limits.calls) {
+      response.destroy();
+      this.host.flooded();
+      return;
+    }
+    backend.connect = this.host.deployment.upstreams.get(service);
+    const worker = this.host.workers.ownerOf(response.socket);
+    this.track(this.answer({ backend, raw, response, worker, sentAt: preciseTime() }), () => response.destroy());
+  }
+
+  /** During the work, each call that writes waits at the gate before it takes effect. */
+  async gated<T>(gate: () => Promise<void>, work: Promise<T>): Promise<T> {
+    this.gate = gate;
+    try {
+      return await work;
+    } finally {
+      this.gate = undefined;
+    }
+  }
+
+  endOutages({ alsoOfWorker = false } = {}): void {
+    this.executor.endOutages(alsoOfWorker);
+    this.aftermath.passTime();
+  }
+
+  /** Resolves when every call that has arrived is dealt with. */
+  async idle(): Promise<void> {
+    while (this.open.size > 0) await Promise.all(this.open);
+  }
+
+  async deliverLate(): Promise<void> {
+    this.executor.deliverLate();
+    await this.idle();
+    this.aftermath.passTime();
+    await this.outbox?.drain();
+  }
+
+  /** Only the clock moves the time of events, so whether two have the same second does not depend on the machine. */
+  private stamp(): number {
+    const { offset } = this.host.deployment;
+    this.epoch ??= 1000 * Math.floor(this.host.now() / 1000) - offset;
+    return Math.floor((this.epoch + offset) / 1000);
+  }
+
+  private timeLeft(thing: Thing): number {
+    const backend = this.backends.get(thing.call.effect.at ?? '');
+    return backend === undefined ? Infinity : endOf(backend.service, thing) - this.host.now();
+  }
+
+  /**
+   * Lets a rival meet a call, and time pass before it arrives. Returns what is awaited between its effect and its answer, or
+   * nothing if its caller has given up, and the file says that no request comes `late`.
+   */
+  private async hold({ response, worker }: Wire, name: string, label: string, waits: readonly Wait[], effect?: Effect) {
+    const { time, spec } = this.host;
+    const isGone = () => response.destroyed;
+    const jumped = time?.jumpMs;
+    /** The clock must count this call among the open ones, which it is after its first `await`. */
+    if (time !== undefined) await Promise.resolve();
+    await this.host.meet({ place: name, label, isWrite: isProviderWrite(name), worker, isGone });
+    const wait = time?.at(name, waits, effect);
+    if (wait === 'a slow request') await time?.hold(label, isGone);
+    if (wait === 'a slow customer') this.pages.isSlow = true;
+    if (jumped !== time?.jumpMs && isGone() && allowed(['late'], spec, effect).length === 0) return undefined;
+    return async () => {
+      if (wait === 'a slow reply') await time?.hold(`the reply to ${label}`, isGone);
+      if (wait === 'downtime') await time?.crash(() => response.destroy(), worker);
+    };
+  }
+
+  private track(work: Promise<void>, failed?: () => void): void {
+    const done = work
+      .catch((error: unknown) => {
+        failed?.();
+        this.host.refuse(error instanceof CouldNotRun ? error : new CouldNotRun('harness', String(error)));
+      })
+      .finally(() => this.open.delete(done));
+    this.open.add(done);
+  }
+
+  private async answer(wire: Wire): Promise<void> {
+    const { backend, raw, response } = wire;
+    const { service } = backend;
+    const request = service.mcp === true ? toolRequest(raw) : httpRequest(raw);
+    if (isNestedTooDeeply(request?.text ?? raw.body.toString()))
+      throw new CouldNotRun('target', `the program sent JSON that is nested more than ${MAX_NESTING} deep`);
+    if (request === undefined) return send(response, await backend.protocol(raw));
+    lookUpConditions(service, request, this.host.lookups);
+    const call = callOf(service, request);
+    if (call !== undefined) return this.answerCall(wire, call);
+    const named = backend.fixedReply(request);
+    const what = `${labelOf(service, request)} at ${service.name}, which the file does not name${nearestOf(routeText(request), routesOf(service))}`;
+    const unknown = errorOf(501, `the effects file does not name ${routeText(request)}`);
+    if (named === undefined && !['GET', 'HEAD', 'OPTIONS'].includes(request.method)) {
+      send(response, backend.encoded(raw, unknown));
+      throw new CouldNotRun(
+        'adapter',
+        `the program called ${what}: add it to an effect, or to the "routes" of the service`,
+      );
+    }
+    if (named === undefined && service.upstream === undefined) this.unknownReads.add(what);
+    const waited =
+      named &&
+      (await this.hold(wire, `${service.name} ${named.route}`, routeText(request), ['a slow request', 'a slow reply']));
+    if (named !== undefined && waited === undefined) return;
+    const faults = named === undefined ? [] : allowed(READ_FAULTS, this.host.spec);
+    const event = this.record(wire, request, `${service.name} ${named?.route ?? 'other'}`, faults);
+    const reply = () => backend.passed(raw, named?.reply() ?? unknown).finally(waited);
+    return this.executor.execute(event, httpExchange(wire, event, reply));
+  }
+
+  private async answerCall(wire: Wire, call: Call): Promise<void> {
+    const { backend } = wire;
+    const { effect, route, request } = call;
+    const { events, isFaultless, lookups, spec } = this.host;
+    const isBatch =
+      isFaultless &&
+      spec.server === undefined &&
+      callsIn(events).some((each) => each.effect === effect.name && isFirst(each.verb));
+    lookUpFields(backend.service, call, isBatch, lookups);
+    const unread = whyUnread(backend.service, call) ?? backend.whyUnmodelled(call);
+    if (unread !== undefined) throw new CouldNotRun('adapter', unread);
+    const isPage = isFirst(route.verb) && backend.dialect.awaitsCustomer(call);
+    const waits: Wait[] = isRead(route.verb) ? ['a slow reply'] : [...WAITS];
+    if (isPage && spec.actions.length > 0) waits.push('a slow customer');
+    const waited = await this.hold(wire, `${effect.name}.${route.verb}`, routeText(request), waits, effect);
+    if (waited === undefined) return;
+    if (this.forgotten.delete(`${effect.at} ${backend.keyOf(call)}`))
+      this.host.record({ type: 'note', kind: 'other', party: effect.at ?? '', text: 'has forgotten the key by now' });
+    this.pages.letCustomersPay();
+    if (route.verb === 'read') this.pages.lookedUp(backend.target(call));
+    const canDecline = backend.canDecline(call);
+    const kinds = isRead(route.verb)
+      ? READ_FAULTS
+      : [
+          ...WRITE_FAULTS.filter((each) => faultNamed(each).effect !== 'refusal' || canDecline),
+          ...quirksAt(call, backend, spec),
+        ];
+    const subject =
+      (isFirst(route.verb) && call.id === undefined ? undefined : backend.target(call)?.subject) ??
+      this.host.subjectOf(call, wire.worker) ??
+      '';
+    const about = {
+      effect: effect.name,
+      verb: route.verb,
+      subject,
+      key: backend.keyOf(call),
+      ...(isPage && { isPage }),
+    };
+    const event = this.record(
+      wire,
+      request,
+      `${effect.name}.${route.verb}`,
+      allowed(kinds, this.host.spec, effect),
+      about,
+    );
+    if (event.fault === 'falls-silent')
+      for (const { verb } of effect.routes)
+        this.executor.beginOutage(`${effect.name}.${verb}`, subject, 'request-lost');
+    this.origins.set(call, event);
+    if (!isRead(route.verb)) await this.gate?.();
+    const exchange = httpExchange(wire, event, async (how) => {
+      /** The mock changes the ledger before the first `await`. */
+      this.isInCall = how !== 'late';
+      const answered = this.aftermath.carryOut(backend, call, event);
+      this.isInCall = false;
+      const { reply, changes, isReplay, failure, caveat } = await answered;
+      if (how === 'late') this.host.record({ type: 'late', call: event, changes });
+      else Object.assign(event, { changes, isReplay, failure, caveat });
+      await this.outbox?.beforeAnswer();
+      await waited();
+      return reply;
+    });
+    return this.executor.execute(event, exchange);
+  }
+
+  private record(
+    { backend: { service }, worker }: Wire,
+    request: Request,
+    name: string,
+    faults: readonly CallFaultName[],
+    about: Pick<CallEvent, 'effect' | 'verb' | 'subject' | 'key' | 'isPage'> = {
+      effect: null,
+      verb: null,
+      subject: '',
+      key: null,
+    },
+  ): Recorded {
+    const { incarnation, phase } = this.host;
+    if ((this.host.spec.actions.length > 0 || this.host.time) && (about.verb === null || isRead(about.verb)))
+      this.host.polls.noticeCall(name);
+    const fault = this.executor.faultFor(name, about.subject, faults, worker !== undefined);
+    const unanswered = { changes: [], isReplay: false, outcome: 'unknown', reply: '' } as const;
+    const event: Recorded = {
+      type: 'call',
+      from: PROGRAM,
+      to: service.name,
+      label: labelOf(service, request),
+      incarnation,
+      phase,
+      worker,
+      otherKey: otherKeyIn(service, request),
+      fault,
+      exposure: this.host.exposureAt(name, faults),
+      ...about,
+      ...unanswered,
+    };
+    this.host.record(event);
+    return event;
+  }
+}
+
+/** All calls to an agent have one path. */
+const labelOf = ({ preset }: Service, request: Request): string =>
+  preset === 'a2a' && typeof request.fields.method === 'string' ? request.fields.method : routeText(request);
+
+const routesOf = ({ effects, routes, replies }: Service): readonly string[] => [
+  ...effects.flatMap((effect) => effect.routes.map(routeText)),
+  ...Object.keys({ ...routes, ...replies }),
+];

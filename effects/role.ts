@@ -1,0 +1,39 @@
+/**
+ * A program as it is, under test. This role has no contract and no list of cases: a file describes the program, and the
+ * search finds the schedules. So it is no `Role`, and this is all that the rest of the code sees of it.
+ */
+import { FAULT_NAMES, SYNC_FAULT_NAMES } from '../harness/search/faults.ts';
+import { effectsJsonSchema } from './file/schema.ts';
+import { withClientPlayed } from './learn/client.ts';
+import { learnScript } from './learn/script.ts';
+import { learnServer } from './learn/server.ts';
+import { recordingIn } from './learn/source.ts';
+import { EFFECTS_FILE } from './reader/read.ts';
+import { whyNotContained } from './sandbox/network.ts';
+import { effectsPlanSchema, ROLE, SUITE, savedFailureSchema } from './search/plan.ts';
+import { scopeOf } from './search/scope.ts';
+import { mergedEffects, searchEffects } from './search/search.ts';
+
+export type { EffectsFile } from './file/schema.ts';
+export type { Spec as EffectsSpec } from './file/spec.ts';
+export type { EffectsPlan, SavedFailure } from './search/plan.ts';
+export type { EffectsResult } from './search/result.ts';
+
+export const EFFECTS = {
+  name: ROLE,
+  suite: SUITE,
+  jsonSchema: effectsJsonSchema,
+  planSchema: effectsPlanSchema,
+  failureSchema: savedFailureSchema,
+  file: EFFECTS_FILE,
+  faults: FAULT_NAMES,
+  syncFaults: SYNC_FAULT_NAMES,
+  scopeOf,
+  whyNotContained,
+  search: searchEffects,
+  merged: mergedEffects,
+  learnScript,
+  learnServer,
+  recordingIn,
+  withClientPlayed,
+} as const;

@@ -1,0 +1,151 @@
+/** Where a program runs: on this machine's network, or in a namespace that has only a loopback of its own. */
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, writeFileSync } from 'node:fs';
+import { connect, createServer, type Server, type Socket } from 'node:net';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import { attempt } from '../../io/launch/tree.ts';
+import { KEEPER } from './scripts.ts';
+
+export interface Network {
+  /** Words before a command that make it run there. */
+  readonly prefix: readonly string[];
+  /** Whether a process runs in its namespace, if it has one. */
+  has(pid: number): boolean;
+  /** On 127.0.0.1; port 0 is any free one. */
+  listen(port: number): Promise<Server>;
+  connect(port: number): Promise<Socket>;
+  close(): Promise<void>;
+}
+
+/** This machine's network. */
+export function openNetwork(): Network {
+  return {
+    prefix: [],
+    has: () => false,
+    async listen(port) {
+      const server = createServer().listen(port, '127.0.0.1');
+      await once(server, 'listening');
+      return server;
+    },
+    connect: (port) => connected(port, '127.0.0.1').catch(() => connected(port, '::1')),
+    close: () => Promise.resolve(),
+  };
+}
+
+async function connected(port: number, host: string): Promise<Socket> {
+  const socket = connect(port, host);
+  await once(socket, 'connect');
+  return socket;
+}
+
+const UNSHARE = ['--map-root-user', '--net', '--mount', '/bin/sh', '-ec'];
+const toolsEnvironment = (): NodeJS.ProcessEnv => ({ PATH: `${process.env.PATH}:/usr/sbin:/sbin:/usr/bin:/bin` });
+
+/** Why this machine cannot contain a program; null if it can. */
+export function whyNotContained(): string | null {
+  if (process.platform !== 'linux') return 'network namespaces need Linux';
+  const check = 'ip link set lo up; mount --bind /dev/null /etc/hosts; nsenter --version';
+  const { status, stderr, error } = spawnSync('unshare', [...UNSHARE, check], { env: toolsEnvironment() });
+  if (status === 0) return null;
+  const said = error === undefined ? String(stderr).trim() : 'unshare was not found';
+  return `it needs user namespaces, unshare, nsenter and ip (${said})`;
+}
+
+export interface Containment {
+  /** For the files of the namespace. */
+  readonly folder: string;
+  /** They resolve to its loopback. */
+  readonly hosts: readonly string[];
+  /** Unix sockets that stay reachable. */
+  readonly sockets: readonly string[];
+  /** Told of every other name that a program tries to resolve. */
+  lookedUp(name: string): void;
+}
+
+/** Arguments: the folder, Node, the namespace outside, then the sockets to hide. */
+const SETUP = `folder=$1 node=$2 outside=$3; shift 3
+ip link set lo up
+mount --bind "$folder/hosts" /etc/hosts
+mount --bind "$folder/resolv.conf" /etc/resolv.conf 2>/dev/null || true
+for socket; do [ ! -S "$socket" ] || mount --bind /dev/null "$socket" || [ ! -S "$socket" ]; done
+exec "$node" "$folder/keeper.cjs" "$outside"`;
+
+export async function containedNetwork({ folder, hosts, sockets, lookedUp }: Containment): Promise<Network> {
+  writeFileSync(join(folder, 'hosts'), `127.0.0.1 ${['localhost', hostname(), ...hosts].join(' ')}\n`);
+  writeFileSync(join(folder, 'resolv.conf'), 'nameserver 127.0.0.1\n');
+  writeFileSync(join(folder, 'keeper.cjs'), KEEPER);
+  const allowed = new Set(sockets.map(resolved));
+  const hidden = socketFiles().filter((path) => !allowed.has(path));
+  const keeper = spawn(
+    'unshare',
+    [...UNSHARE, SETUP, '-', folder, process.execPath, namespaceOf('self') ?? '', ...hidden],
+    {
+      env: toolsEnvironment(),
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+      detached: true,
+    },
+  );
+  const ask = await requestsTo(keeper, lookedUp);
+  const namespace = namespaceOf(keeper.pid ?? 0);
+  return {
+    prefix: ['nsenter', `--target=${keeper.pid}`, '--user', '--net', '--mount', '--preserve-credentials'],
+    has: (pid) =>
+      namespace !== undefined && namespaceOf(pid) === namespace && !existsSync(`/proc/${keeper.pid}/task/${pid}`),
+    listen: (port) => ask({ listen: port }) as Promise<Server>,
+    connect: (port) => ask({ connect: port }) as Promise<Socket>,
+    async close() {
+      if (!keeper.connected) return;
+      keeper.disconnect();
+      await once(keeper, 'exit');
+    },
+  };
+}
+
+/** Resolves once the keeper is ready, with a function that asks it for a socket. */
+async function requestsTo(
+  keeper: ChildProcess,
+  lookedUp: Containment['lookedUp'],
+): Promise<(request: object) => Promise<unknown>> {
+  const waiting = new Map<number, { resolve(handle: unknown): void; reject(error: Error): void }>();
+  const answer = (id: number) => new Promise((resolve, reject) => waiting.set(id, { resolve, reject }));
+  let said = '';
+  let ids = 0;
+  const gone = () => new CouldNotRun('harness', `the network namespace is gone: ${said.trim()}`);
+  const failAll = () => {
+    for (const { reject } of waiting.values()) reject(gone());
+  };
+  keeper.stderr?.on('data', (text: Buffer) => {
+    said += text;
+  });
+  keeper.on('error', failAll).on('close', failAll);
+  keeper.on('message', (message: { id: number; error?: string; lookedUp?: string }, handle) => {
+    if (message.lookedUp !== undefined) return lookedUp(message.lookedUp);
+    if (message.error === undefined) waiting.get(message.id)?.resolve(handle);
+    else waiting.get(message.id)?.reject(new Error(message.error));
+    waiting.delete(message.id);
+  });
+  await answer(0);
+  return (request) => {
+    if (!keeper.connected) return Promise.reject(gone());
+    keeper.send({ id: ++ids, ...request });
+    return answer(ids);
+  };
+}
+
+/** A network namespace does not hide sockets that are files: those that are bound here, and those mounted under /run. */
+function socketFiles(): readonly string[] {
+  const bound = readFileSync('/proc/net/unix', 'utf8').match(/(?<= )\/.*$/gm) ?? [];
+  const below = (folder: string, depth: number): readonly string[] =>
+    (attempt(() => readdirSync(folder, { withFileTypes: true })) ?? []).flatMap((entry) => {
+      const path = join(folder, entry.name);
+      return entry.isSocket() ? [path] : entry.isDirectory() && depth > 0 ? below(path, depth - 1) : [];
+    });
+  const mounted = readFileSync('/proc/self/mounts', 'utf8').match(/(?<= )\/\S*\.sock(et)?(?= )/g) ?? [];
+  return [...new Set([...bound, ...below('/run', 2), ...mounted].map(resolved))];
+}
+
+const resolved = (path: string): string => attempt(() => realpathSync(path)) ?? path;
+const namespaceOf = (pid: number | 'self'): string | undefined => attempt(() => readlinkSync(`/proc/${pid}/ns/net`));

@@ -1,0 +1,50 @@
+/**
+ * The *effort* of an effects file: the settings that decide how hard its test is. The gate compares it with its policy, so that
+ * nobody can make a run pass by weakening the file, as by a shorter outage, one invariant less, or one more fault left out.
+ */
+import { boundLimits, type Effort } from '../../properties/results/effort.ts';
+import { msOf } from '../file/lengths.ts';
+import type { Spec } from '../file/spec.ts';
+
+export const effortOf = (spec: Spec): Effort => ({
+  ...boundsOf(spec),
+  with: switchedOn(spec),
+  without: [...new Set(leftOut(spec))],
+});
+
+/** Raising a `harder` limit makes the test stricter, and raising a `laxer` one lets more programs pass. */
+function boundsOf({ limits, clock }: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
+  const holdMs = clock === undefined ? {} : { holdMs: Math.min(msOf(clock), limits.holdMs ?? Infinity) };
+  const { atLeast, atMost } = boundLimits<Record<string, number>>(
+    { ...limits, ...holdMs },
+    { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs', 'holdMs'], laxer: ['runMs', 'calls'] },
+  );
+  return { atLeast: { ...atLeast, ...(clock && { 'clock in seconds': msOf(clock) / 1000 }) }, atMost };
+}
+
+/** The checks and faults that the file asks for. */
+function switchedOn(spec: Spec): string[] {
+  const { clock, allOrNone = [], actions, database, redis, serve, workers = 1, books, always } = spec;
+  return [
+    ...(clock === undefined ? [] : ['a clock']),
+    ...allOrNone.map((name) => `${name} in allOrNone`),
+    ...actions.map(({ name }) => `the action ${name}`),
+    ...(database === undefined ? [] : ['faults at statements']),
+    ...(redis === undefined ? [] : ['faults at commands to Redis']),
+    ...(serve?.fresh === true ? ['a new process for each schedule'] : []),
+    ...(workers > 1 ? ['a second worker'] : []),
+    ...books.map(({ name }) => `the books of ${name}`),
+    ...always.map(({ name }) => `the invariant ${name}`),
+  ];
+}
+
+/** The checks and faults that the file switches off. */
+function leftOut({ without = [], effects, actions, database, redis, server }: Spec): string[] {
+  const faultsOfOneEffect = [...effects, ...actions].flatMap(({ name, without: faults = [] }) =>
+    faults.map((fault) => `${name}: ${fault}`),
+  );
+  const allowedDoubles = effects.filter(({ atLeastOnce }) => atLeastOnce).map(({ name }) => `doubles of ${name}`);
+  const ignored = [...(database?.ignore ?? []), ...(redis?.ignore ?? [])].map((text) => `statements with ${text}`);
+  const kills = server?.url === undefined ? [] : ['kills of a server that is given by its URL'];
+  return [...without, ...faultsOfOneEffect, ...allowedDoubles, ...ignored, ...kills];
+}

@@ -1,0 +1,86 @@
+/** Makes the result of a case that has failed, such as `SAGA-DOUBLE.charge`: its shortest schedule, cause, fix and trace. */
+import { createHash } from 'node:crypto';
+import { scheduleText } from '../../harness/search/faults.ts';
+import { isRace, type Node } from '../../harness/search/tree.ts';
+import type { TreeFailure } from '../../harness/search/tree-search.ts';
+import type { CaseResult } from '../../properties/results/result.ts';
+import { followsFrom } from '../advice/reasons.ts';
+import { markOf } from '../advice/rows.ts';
+import { essentialEventsIn, stepsOf, timelineOf } from '../advice/timeline.ts';
+import { parseCaseId, RULE } from '../check/rules/index.ts';
+import { besideNearest } from './nearest.ts';
+import { ROLE } from './plan.ts';
+import { caseIdOf, type Run } from './run.ts';
+
+/** It names the file of a saved failure. Two rules that one schedule breaks share that file. */
+export function failureIdOf({ schedule, run }: Node<Run>, target: string): string {
+  const digest = createHash('sha256')
+    .update(JSON.stringify([target, schedule]))
+    .digest('hex');
+  return `${parseCaseId(run.broken[0] ?? ROLE).rule}-${digest.slice(0, 10)}`;
+}
+
+const findingFor = (id: string, { run }: Node<Run>) => run.harms.find((finding) => caseIdOf(finding) === id);
+
+/**
+ * The nodes that break a case, without those that a simpler failure explains. If a server doubles every repeated request, it says
+ * nothing new that it also does so after a restart. The simpler failure must not need more faults.
+ */
+export function withoutConsequences(id: string, nodes: readonly Node<Run>[]): readonly Node<Run>[] {
+  const failing = nodes.flatMap((node) => {
+    const reason = findingFor(id, node)?.reason;
+    return reason === undefined ? [] : [{ node, reason }];
+  });
+  const isExplainedByOther = ({ node, reason }: (typeof failing)[number]) =>
+    failing.some((other) => other.node.schedule.length <= node.schedule.length && followsFrom(reason, other.reason));
+  return failing.filter((each) => !isExplainedByOther(each)).map(({ node }) => node);
+}
+
+export function failedCase(failure: TreeFailure<Run>, target: string, nodes: readonly Node<Run>[]): CaseResult {
+  const { label: id, run, schedule, count, reproduced } = failure;
+  const { harm = '', cause = '', fix = '', effect = null, order, reason } = findingFor(id, failure) ?? {};
+  const { rule } = parseCaseId(id);
+  const mark = effect === null ? null : markOf(effect, order);
+  /** A short trace is shown whole if the cause goes through its steps, or if its only fault is a kill. */
+  const isRetoldByCause =
+    reason?.facts.seen !== undefined || (schedule.length === 1 && run.story.some(({ kind }) => kind === 'crash'));
+  const passes = besideNearest(failure, nodes);
+  return {
+    id,
+    title: RULE[rule].statement,
+    verdict: { verdict: 'failed' },
+    failed: [{ clause: rule, saw: `${harm}: ${cause}` }],
+    kept: [],
+    violated: [],
+    schedule: stepsOf(run.story, mark),
+    hint: fix,
+    ...(reason === undefined
+      ? {}
+      : { reasons: [{ rule, ...reason, events: essentialEventsIn(run.story, isRetoldByCause) }] }),
+    timeline: timelineOf(run.story, mark),
+    finding: {
+      id: failureIdOf(failure, target),
+      harm,
+      cause,
+      faults: scheduleText(schedule),
+      ...(passes !== undefined && { passes }),
+      schedules: count,
+      reproduced,
+      others: otherFixesFor(failure, nodes),
+    },
+  };
+}
+
+/** Other schedules may break the same case for a reason that needs another fix. One of them is listed for each such fix. */
+function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
+  const shown = findingFor(failure.label, failure);
+  /** If a plain repeat doubles the effect, a race does so too, and only chance decides which cause that race shows. */
+  const isImplied = ({ schedule }: Node<Run>) => shown?.reason.code === 'twice/repeated' && schedule.some(isRace);
+  const knownFixes = new Set([shown?.fix, '']);
+  return withoutConsequences(failure.label, nodes).flatMap((node) => {
+    const { cause = '', fix = '' } = findingFor(failure.label, node) ?? {};
+    if (isImplied(node) || knownFixes.has(fix)) return [];
+    knownFixes.add(fix);
+    return [{ cause, fix, faults: scheduleText(node.schedule) }];
+  });
+}

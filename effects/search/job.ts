@@ -1,0 +1,161 @@
+/**
+ * A job is one of the slots in which a search runs schedules side by side (`--jobs`). It runs one schedule at a time. It owns a
+ * *site*, the ports at which the harness listens, and a *deployment*: the program's folder, database and processes. The deployment
+ * is either made anew for a run (`playFresh`), or kept from the last one (`playAgain`).
+ */
+
+import { Machine } from '../../harness/power/machine.ts';
+import type { Control, Cut } from '../../harness/power/supply.ts';
+import { misspeltName } from '../../model/nearest-name.ts';
+import { reportBlindSpots } from '../check/blind-spots.ts';
+import type { Followers } from '../clock/followers.ts';
+import type { Database } from '../database/database.ts';
+import { Redis } from '../database/redis.ts';
+import { Deployment } from '../drivers/deployment.ts';
+import type { Driver } from '../drivers/driver.ts';
+import { driverFor } from '../drivers/index.ts';
+import { RunContext } from '../drivers/run-context.ts';
+import type { RunOptions } from '../drivers/run-options.ts';
+import { reportBatches } from '../provider/batches.ts';
+import { reportIdleNames } from '../reader/idle-names.ts';
+import type { Site } from '../sandbox/site.ts';
+import type { Run } from './run.ts';
+import { summaryOf } from './summary.ts';
+
+/** What a job needs to know for one run: its schedule, and the options that differ from run to run. */
+export type Part = {
+  /** The run without faults, once that is known. */
+  readonly root: Run | undefined;
+  /** With `--power-loss`: a failure is run again with less loss. */
+  readonly control?: Control;
+} & Pick<
+  RunOptions,
+  | 'schedule'
+  | 'action'
+  | 'beside'
+  | 'isHurried'
+  | 'grain'
+  | 'traced'
+  | 'pollingTransactions'
+  | 'earlyActions'
+  | 'awaitedActions'
+  | 'joblessActions'
+  | 'skipsWaitForPayment'
+  | 'isOutageLong'
+>;
+
+export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'> {
+  readonly site: Site;
+  /** The deployment is kept after a run, so that the next one may reuse it. */
+  readonly isKeeping: boolean;
+  readonly signal: AbortSignal | undefined;
+  /** In place of the driver that the file's form asks for. */
+  readonly open?: ((context: RunContext) => Driver) | undefined;
+  /** With `--power-loss`, if it can run: the path of the supervisor. */
+  readonly supervisor: string | undefined;
+  newDatabase(): Database | undefined;
+  /** The processes that follow this job's clock. Undefined if it runs without one. */
+  followers(): Followers | undefined;
+}
+
+export class Job {
+  /** In its last run the action has succeeded, and the process was not restarted. */
+  hasSucceeded = false;
+  /** The power cuts of its last run. */
+  cuts: readonly Cut[] = [];
+  private readonly options: JobOptions;
+  private deployment: Deployment | undefined;
+
+  constructor(options: JobOptions) {
+    this.options = options;
+  }
+
+  get isServing(): boolean {
+    return this.deployment?.isServing === true;
+  }
+
+  /** Runs the schedule in a new process, with a new folder and database. Undefined if the search was ended first. */
+  async playFresh(part: Part): Promise<Run | undefined> {
+    const { site, spec, newDatabase, supervisor } = this.options;
+    await this.clear();
+    const followers = this.options.followers();
+    followers?.clock.reset();
+    this.deployment = new Deployment(
+      site,
+      newDatabase(),
+      spec.redis && new Redis(followers?.clock.environment),
+      followers,
+    );
+    if (supervisor !== undefined) this.deployment.machine = new Machine(this.deployment.dir, supervisor, part.control);
+    return this.play(this.deployment, part);
+  }
+
+  /**
+   * Runs the schedule in the process of the last run. Undefined if that process cannot be used, or if work of an earlier run has
+   * got into this one.
+   */
+  async playAgain(part: Part): Promise<Run | undefined> {
+    const { deployment } = this;
+    const isUsable = deployment?.isServing === true && deployment.followers === this.options.followers();
+    if (!isUsable) return undefined;
+    const isRestored = await deployment.restore();
+    if (!isRestored) return undefined;
+    const run = await this.play(deployment, part);
+    return deployment.isMixed ? undefined : run;
+  }
+
+  /** Ends the deployment, if there is one. */
+  async clear(): Promise<void> {
+    const { deployment } = this;
+    this.deployment = undefined;
+    await deployment?.end();
+  }
+
+  private async play(deployment: Deployment, part: Part): Promise<Run | undefined> {
+    const { spec, here, watcher, signal, isKeeping, open = driverFor } = this.options;
+    const isSearchEnded = () => signal?.aborted === true;
+    if (isSearchEnded()) return undefined;
+    const context = new RunContext({ ...part, spec, here, watcher, deployment });
+    const halt = () => context.halt();
+    let keepsDeployment = false;
+    signal?.addEventListener('abort', halt);
+    try {
+      if (context.isFaultless) reportGapsOfFile(context);
+      const recording = await context.run(open(context));
+      if (context.isFaultless) reportBatches(spec, context.provider.things, context.lookups);
+
+      const hasVerdict = context.watchdog.problem === undefined;
+      const hasPreparedTransaction = hasVerdict && (await context.database?.hasPrepared()) === true;
+      const history = context.history(recording, hasPreparedTransaction);
+      this.hasSucceeded = recording.isDone === true && context.incarnation === 1;
+      keepsDeployment = isKeeping && !context.signal.aborted && hasVerdict;
+      if (isSearchEnded()) return undefined;
+
+      const run = summaryOf(context, recording, history);
+      if (deployment.machine === undefined) return run;
+      /** With `--power-loss` the machine is shut down now. The run is halted first, or it would restart its worker. */
+      context.watchdog.halt();
+      this.cuts = deployment.machine.cuts;
+      return { ...run, power: await deployment.machine.end() };
+    } finally {
+      signal?.removeEventListener('abort', halt);
+      context.end();
+      if (!keepsDeployment) await this.clear();
+    }
+  }
+}
+
+/** Notes the warnings that follow from the file alone. `lookups` withdraws a warning if a run finds the name that it is about. */
+function reportGapsOfFile({ spec, lookups }: RunContext): void {
+  reportIdleNames(spec, lookups);
+  reportBlindSpots(spec, lookups);
+  /** Every effect at a provider counts as never called, until a call is for it. */
+  for (const { name } of spec.effects.filter(({ at }) => at !== undefined))
+    lookups.miss(['effects', name], `no call was for ${name}`, false);
+  for (const [index, name] of (spec.passEnv ?? []).entries()) {
+    if (process.env[name] !== undefined) continue;
+    const meant = misspeltName(name, Object.keys(process.env));
+    const nearest = meant === undefined ? '' : `; the nearest is "${meant}"`;
+    lookups.miss(['passEnv', index], `${name} is not set, so the program did not get it${nearest}`, false);
+  }
+}

@@ -1,0 +1,195 @@
+/**
+ * The player runs a schedule when the search asks for it. It owns what outlives a run: the jobs (one for each run that may go on at
+ * the same time), their ports, clocks and database servers, and a temporary folder.
+ *
+ * One schedule may take several runs. From the outside in, it goes through `outages.ts`, `jumps.ts`, `missing-sync.ts` and
+ * `reuse.ts`, each of which may run it again, and ends at a `Job`.
+ */
+import { mkdtempSync, realpathSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { FaultSchedule } from '../../harness/search/faults.ts';
+import { killStrays } from '../../io/launch/process.ts';
+import { Followers } from '../clock/followers.ts';
+import { SharedClock } from '../clock/shared-clock.ts';
+import { Database } from '../database/database.ts';
+import { DatabaseServer } from '../database/server.ts';
+import type { Watcher } from '../drivers/run-options.ts';
+import type { Spec } from '../file/spec.ts';
+import { parsePoint } from '../history/points.ts';
+import { removeFolder, startJanitor } from '../sandbox/janitor.ts';
+import { Site } from '../sandbox/site.ts';
+import { Job, type JobOptions, type Part } from './job.ts';
+import { Jumps } from './jumps.ts';
+import { withMissingSync } from './missing-sync.ts';
+import { playOutlastingRetries } from './outages.ts';
+import { isReused, Reuse } from './reuse.ts';
+import { playRoot } from './root.ts';
+import type { Run } from './run.ts';
+
+export interface PlayerOptions extends Pick<JobOptions, 'open'> {
+  readonly spec: Spec;
+  /** The folder of the file. */
+  readonly here: string;
+  readonly isContained: boolean;
+  /** Statements get only the faults that can make a difference. */
+  readonly isPruned?: boolean;
+  /** One process may serve many schedules, if the file allows it. */
+  readonly mayReuse?: boolean;
+  /** How many runs may go on at the same time. */
+  readonly jobs?: number;
+  readonly signal?: AbortSignal | undefined;
+  readonly watcher?: Watcher;
+  readonly supervisor?: JobOptions['supervisor'];
+}
+
+/** Why the file's `clock` cannot be used: the program relies on a server that the harness does not start. */
+function whyClockCannotWork({ database, server, services, allow = [] }: Spec): string | undefined {
+  const external = services.find(({ upstream, run }) => upstream !== undefined && run === undefined);
+  const outsider =
+    (database?.server && 'your own database server') ??
+    (server?.url && 'a server that is running already') ??
+    (external && `the upstream of ${external.name}`) ??
+    (allow.length > 0 ? `the server at ${allow[0]} ("allow")` : undefined);
+  return outsider && `${outsider} does not follow the clock: only what the harness starts does`;
+}
+
+export class EffectsPlayer {
+  private readonly options: PlayerOptions;
+  private readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-')));
+  private readonly dismissJanitor = startJanitor(this.folder);
+  private readonly sites: Site[] = [];
+  private readonly idleJobs: Job[] = [];
+  /** The jobs that were set up during the run without faults, and have not been used yet. */
+  private spareJobs: Promise<Job>[] | undefined;
+  /** All jobs share one database server, except under a clock, where each has its own. */
+  private readonly databases: DatabaseServer[] = [];
+  private readonly clocks: Followers[] = [];
+  /** With `--power-loss`: the files whose loss has caused a failure. */
+  private readonly culprits = new Set<string>();
+  private readonly jumps = new Jumps();
+  /** Why the file's clock cannot be used, as far as the file or the run without faults has shown that. */
+  private unclocked: string | undefined;
+  private readonly reuse: Reuse | undefined;
+
+  constructor(options: PlayerOptions) {
+    const { spec, mayReuse = false } = options;
+    this.options = options;
+    this.unclocked = spec.clock && whyClockCannotWork(spec);
+    this.reuse = mayReuse && isReused(spec) ? new Reuse(spec) : undefined;
+    /** This cleans up if the harness exits before `close` is called. */
+    process.once('exit', this.removeAll);
+  }
+
+  /**
+   * Runs one schedule, or the run without faults if there is no `root` yet. Undefined if the search was ended first.
+   * `isRepeat`: the schedule has been run before, and now needs a new process. `traced`: a record to read at each step.
+   */
+  readonly play = async (
+    schedule: FaultSchedule,
+    root: Run | undefined,
+    isRepeat = false,
+    traced?: string,
+  ): Promise<Run | undefined> => {
+    const { spec, jobs = 1 } = this.options;
+    const playWithJumps = (part: Part) =>
+      this.jumps.play(part.schedule, (scheduleWithJump, grain) => {
+        const needsNewProcess = isRepeat || grain !== 'coarse';
+        return this.playOnJob({ ...part, schedule: scheduleWithJump, grain, traced }, needsNewProcess);
+      });
+    const { scope } = parsePoint(schedule[0]?.at ?? '');
+    const action = spec.actions.find(({ name }) => name === scope) ?? spec.actions[0];
+    this.unclocked ??= root?.unclocked;
+    const unclocked = this.whyUnclocked();
+
+    const isRoot = root === undefined && schedule.length === 0;
+    const run = isRoot
+      ? await playRoot(spec, jobs, playWithJumps)
+      : await playOutlastingRetries({ schedule, root, action }, spec, playWithJumps);
+
+    if (unclocked !== undefined) return run && { ...run, unclocked };
+    /** Once a process is seen to ignore the clock, this schedule and all later ones are run without it. */
+    const hasClockFailedMeanwhile = this.whyUnclocked() !== undefined;
+    return hasClockFailedMeanwhile ? this.play(schedule, root, isRepeat, traced) : run;
+  };
+
+  /** Warnings about what has changed on the user's own database server during the search. */
+  async takeServerChanges(): Promise<readonly string[]> {
+    return (await this.databases[0]?.takeChanges()) ?? [];
+  }
+
+  async close(): Promise<void> {
+    await Promise.allSettled(this.spareJobs ?? []);
+    await Promise.all(this.idleJobs.map((job) => job.clear()));
+    await Promise.all(this.databases.map((server) => server.close()));
+    for (const followers of this.clocks) followers.close();
+    await Promise.all(this.sites.map((site) => site.close()));
+    process.removeListener('exit', this.removeAll);
+    this.removeAll();
+  }
+
+  private whyUnclocked(): string | undefined {
+    return this.unclocked ?? this.clocks.find(({ whyNot }) => whyNot !== undefined)?.whyNot;
+  }
+
+  private async playOnJob(part: Part, needsNewProcess: boolean): Promise<Run | undefined> {
+    if (this.options.signal?.aborted === true) return undefined;
+    const job = this.idleJobs.pop() ?? (await (this.spareJobs?.shift() ?? this.newJob()));
+    this.spareJobs ??= this.startSpareJobs();
+    try {
+      const lackedRights = this.databases[0]?.lacksRights;
+      let run =
+        this.reuse === undefined || part.root === undefined
+          ? await job.playFresh(part)
+          : await this.reuse.play(job, part, part.root, needsNewProcess);
+      /** If the database has just denied something to the harness's restricted login, the run is void, and is made again. */
+      if (this.databases[0]?.lacksRights !== lackedRights) run = await job.playFresh(part);
+      return run && (await withMissingSync(run, job, part, this.culprits));
+    } finally {
+      this.idleJobs.push(job);
+    }
+  }
+
+  /** The run without faults mostly waits, so the sites and database servers of a search's other jobs are started meanwhile. */
+  private startSpareJobs(): Promise<Job>[] {
+    const { jobs = 1, mayReuse: isSearch = false } = this.options;
+    const count = isSearch ? jobs - this.sites.length : 0;
+    const spare = Array.from({ length: count }, () => this.newJob({ startsDatabase: true }));
+    /** This only prevents an unhandled rejection. The schedule that gets the job reports its error. */
+    void Promise.allSettled(spare);
+    return spare;
+  }
+
+  private async newJob({ startsDatabase = false } = {}): Promise<Job> {
+    const { spec, here, watcher, signal, open, supervisor, isContained, isPruned = true } = this.options;
+    const site = new Site(spec, this.folder);
+    this.sites.push(site);
+    await site.open(isContained);
+
+    const hasClock = spec.clock !== undefined && !this.whyUnclocked();
+    const ownFollowers = hasClock ? new Followers(new SharedClock(this.folder)) : undefined;
+    if (ownFollowers !== undefined) this.clocks.push(ownFollowers);
+    /** The job asks before each run, since the clock may have been given up since the last one. */
+    const followers = () => {
+      if (this.whyUnclocked() === undefined) return ownFollowers;
+      ownFollowers?.clock.reset();
+      return undefined;
+    };
+
+    const needsOwnServer = hasClock || this.databases.length === 0;
+    if (spec.database !== undefined && needsOwnServer)
+      this.databases.push(new DatabaseServer(spec.database, this.folder, followers()?.clock.environment));
+    const server = this.databases.at(-1);
+    if (startsDatabase) await server?.account().catch(() => {});
+
+    const isKeeping = this.reuse !== undefined;
+    const newDatabase = () => server && new Database(server, { isPruned, isKeeping });
+    return new Job({ spec, here, watcher, signal, open, supervisor, site, isKeeping, newDatabase, followers });
+  }
+
+  private readonly removeAll = (): void => {
+    killStrays(this.folder);
+    removeFolder(this.folder);
+    this.dismissJanitor();
+  };
+}

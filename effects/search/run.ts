@@ -1,0 +1,139 @@
+/**
+ * A `Run` is what the search keeps of one run, once its history has been checked. Beside the fields below, it has those that every
+ * search needs (`Played` in `harness/search/tree.ts`):
+ * - `points`: the moments at which a fault could be injected;
+ * - `struck`: for each fault that was injected, the index of its point;
+ * - `broken`: the ids of the cases that it has violated;
+ * - `unjudged`: why it has no verdict, or null.
+ */
+import * as z from 'zod';
+import { totalsSchema } from '../../harness/power/coverage.ts';
+import { playedSchema } from '../../harness/search/tree.ts';
+import { FAULTS } from '../../properties/results/verdict.ts';
+import { rowSchema } from '../advice/rows.ts';
+import { caseId, RULES } from '../check/rules/index.ts';
+import { lookedUpSchema } from '../file/lookups.ts';
+
+/** A call or a statement that has made an effect. */
+const writerSchema = z.object({
+  /** As a report names it. */
+  call: z.string(),
+  /** The id of its fault point, if it was one. */
+  point: z.string().optional(),
+  /** The user has excluded every fault that applies to it. */
+  isExcluded: z.boolean(),
+  /** The program repeats it even while it is idle. */
+  isPoll: z.boolean(),
+  /** The file's `recover` command has made it. */
+  isOfRecover: z.boolean(),
+});
+export type Writer = z.infer<typeof writerSchema>;
+
+/** Journals store runs, so a field keeps its name, and a new one is optional. */
+export const runSchema = playedSchema.extend({
+  /** Its findings: each is a violation, whose text is `harm`, with its advice. */
+  harms: z.array(
+    z.object({
+      rule: z.enum(RULES),
+      effect: z.string().nullable(),
+      order: z.string().optional(),
+      harm: z.string(),
+      cause: z.string(),
+      fix: z.string(),
+      /** A replay that reads the affected record at each step may add to the cause. */
+      isTraceable: z.boolean().optional(),
+      /** What such a replay has seen. */
+      lastChange: z.string().optional(),
+      reason: z
+        .object({ code: z.string(), facts: z.record(z.string(), z.union([z.string(), z.number()])) })
+        .default({ code: 'unexplained', facts: {} }),
+    }),
+  ),
+  /** The ids of further cases that it has violated. They likely follow from those in `broken`, and are not reported as failures. */
+  alsoBroken: z.array(z.string()).default([]),
+  /** The ids of the cases whose situation arose. */
+  exercised: z.array(z.string()).optional(),
+  /** For each counted effect, the calls that made it. */
+  writers: z
+    .array(z.object({ effect: z.string(), isAtProvider: z.boolean(), calls: z.array(writerSchema) }))
+    .optional(),
+  /** The statements and reads that got no faults, because the idle program repeats them. */
+  idle: z.array(z.string()).optional(),
+  /** Its only violation is that it reached the time limit, as a run on a busy machine may. */
+  hasHung: z.boolean().default(false),
+  /** The program called its services after it had answered. */
+  hasBackground: z.boolean().default(false),
+  /** Only of the run without faults: the successes that its client got. */
+  answers: z.array(z.string()).default([]),
+  /** Only of the run without faults: the tables that each of its statements names. */
+  tables: z.record(z.string(), z.object({ isRead: z.boolean(), names: z.array(z.string()) })).default({}),
+  /** Only of the run without faults: how long each action took that is a command. */
+  commandMs: z.record(z.string(), z.number()).optional(),
+  /** Only of the run without faults: the actions that cancel a job, and are refused once it is done. */
+  earlyActions: z.array(z.string()).optional(),
+  /** Only of the run without faults: the actions whose job a later action needs, although the checker does not miss it. */
+  awaitedActions: z.array(z.string()).optional(),
+  /** Only of the run without faults: the actions whose response promises a job, although none follows. */
+  joblessActions: z.array(z.string()).optional(),
+  /** Only of the run without faults: the action after which it has waited in vain for the worker to book a buyer's payment. */
+  actionWithOpenPayment: z.string().optional(),
+  /** Only of the run without faults: such a wait had changed its outcome, so it was made again without it. */
+  skipsWaitForPayment: z.boolean().optional(),
+  /** Only of a run without faults that has failed: the action just before the one that was refused. */
+  actionBeforeRefusal: z.string().optional(),
+  /** Only of the run without faults: how long the worker may take to notice a job. */
+  pollMs: z.number().optional(),
+  /** The program did not respond, or end, while its job was held. */
+  waitsForJob: z.boolean().optional(),
+  /** The fault points at those statements of the worker that make no counted effect. A timer may have sent them. */
+  workerStatements: z.array(z.string()).optional(),
+  /** A call that the worker has made for a job was a fault point. */
+  hasPointInJob: z.boolean().optional(),
+  /** Two consumers were at work on jobs at the same time. */
+  hasTwoConsumers: z.boolean().optional(),
+  /** The program retried a call until its outage was over. */
+  hasOutlastedOutage: z.boolean().optional(),
+  /**
+   * Only under a clock. `jumpMs` is the length of its jump, and `turnMs` how far into that the caller gave up or a provider last
+   * changed. `hasSkipped` says that a step of the clock went past a timer.
+   */
+  time: z.object({ jumpMs: z.number().optional(), turnMs: z.number().optional(), hasSkipped: z.boolean() }).optional(),
+  /** Why it was run without the clock that its file asks for. */
+  unclocked: z.string().optional(),
+  /** With `--power-loss`: what its power cuts have tested. */
+  power: totalsSchema.optional(),
+  /** Which names of the file it has found, and which it has looked for in vain. */
+  names: lookedUpSchema.default({ found: [], missed: [] }),
+  /** Whose fault it is if the run has no verdict. */
+  blame: z.enum(FAULTS).nullable(),
+  warnings: z.array(z.string()),
+  /** The trace, only of a run that failed. */
+  story: z.array(rowSchema),
+  /** For each action, its changes at providers and its writes, in words. `nearest.ts` compares these between two runs. */
+  deeds: z.record(z.string(), z.array(z.string())).default({}),
+  /** The writes that the idle program repeats, so that their number says nothing. */
+  polled: z.array(z.string()).optional(),
+  /** The fingerprints of the transactions that the idle program repeats. */
+  pollingTransactions: z.array(z.string()).optional(),
+  /** Only of the run without faults: the kinds of calls that came while no request was open. */
+  jobs: z.array(z.string()).default([]),
+  /** For each effect, the orders that it was asked for. */
+  orders: z.record(z.string(), z.array(z.string())),
+});
+export type Run = z.infer<typeof runSchema>;
+
+export const caseIdOf = ({ rule, effect }: Run['harms'][number]): string => caseId(rule, effect);
+
+/** The run was judged, and has violated nothing. */
+export const hasPassed = (run: Run | undefined): boolean => run?.broken.length === 0 && run.unjudged === null;
+
+/** Makes the run one that is not judged, for the reason `unjudged`. Its violations are dropped. */
+export const excused = (run: Run, blame: Run['blame'], unjudged: string): Run => ({
+  ...run,
+  broken: [],
+  alsoBroken: [],
+  harms: [],
+  story: [],
+  blame,
+  unjudged,
+});

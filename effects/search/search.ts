@@ -1,0 +1,156 @@
+/**
+ * The entry of the search over one effects file. The tree search of `harness/search` chooses the schedules, and the player runs
+ * them. Failures are then replayed to sharpen their causes (`tracing.ts`), and all runs become one result (`result.ts`).
+ */
+
+import type { DriverOptions } from '../../harness/search/driver.ts';
+import { scheduleText } from '../../harness/search/faults.ts';
+import type { Node } from '../../harness/search/tree.ts';
+import { searchTree, type TreeOptions } from '../../harness/search/tree-search.ts';
+import { preciseTime } from '../../io/clock.ts';
+import { type Supervisor, supervisorProgram } from '../../io/power/supervisor-program.ts';
+import type { Journal } from '../../sims/run/journal.ts';
+import type { Spec } from '../file/spec.ts';
+import { withoutConsequences } from './failed-case.ts';
+import type { Stop } from './levels.ts';
+import type { EffectsPlan } from './plan.ts';
+import { EffectsPlayer } from './player.ts';
+import { prunedSingles } from './pruning.ts';
+import { type EffectsResult, resultOf } from './result.ts';
+import { caseIdOf, excused, type Run, runSchema } from './run.ts';
+import { traced } from './tracing.ts';
+
+export interface SearchOptions extends Required<DriverOptions> {
+  readonly spec: Spec;
+  /** The folder of the file. */
+  readonly here: string;
+  /** Ends the search. Its `reason` is a clause that says why. */
+  readonly signal?: AbortSignal;
+  readonly budgetMs: number | undefined;
+  /** No schedule begins once so many different failures are known. */
+  readonly maxFailures: number | undefined;
+  readonly progress?: (text: string) => void;
+  /** Told of each different failure as soon as it is seen, before it is confirmed. */
+  readonly found?: (text: string) => void;
+}
+
+/** A busy machine can make a run miss its time limit, so only a hang that happens again is a failure. */
+const HANGS: TreeOptions<Run>['doubt'] = {
+  applies: ({ hasHung }) => hasHung,
+  withdrawn: (run) =>
+    excused(
+      run,
+      'target',
+      'the program reached its time limit once, and not again: it may need a higher "limits": { "runMs": … }',
+    ),
+};
+
+/** What the tree search needs to know, both to run a plan and to merge its shards. */
+function treeOptionsOf(plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> {
+  const { only, ...rest } = plan;
+  return {
+    ...rest,
+    runSchema,
+    doubt: HANGS,
+    prunedSingles,
+    telling: withoutConsequences,
+    ...(only === null ? {} : { only: only.map(({ steps }) => steps) }),
+  };
+}
+
+/** For each job, so many schedules are run before the remaining time is estimated. */
+const WARM_UP = 6;
+
+/** `times`: when each schedule ended. Only the later half counts, since the first ones start processes and databases. */
+export function secondsLeft(times: readonly number[], planned: number, jobs: number): number | undefined {
+  if (times.length < Math.max(WARM_UP * jobs, Math.sqrt(planned))) return undefined;
+  const later = times.slice(Math.floor(times.length / 2) - 1);
+  const msPerSchedule = ((later.at(-1) ?? 0) - (later[0] ?? 0)) / (later.length - 1);
+  return Math.ceil((msPerSchedule * (planned - times.length)) / 1000);
+}
+
+/** The program under which `--power-loss` runs the tested one, or why it cannot be used. */
+function supervisorFor({ clock }: Spec): Supervisor {
+  return clock === undefined ? supervisorProgram() : { whyNot: 'it does not work in a file with "clock"' };
+}
+
+/** Follows a search: tells the user how far it is, and decides when it has done enough. */
+class Progress {
+  stop: Stop = null;
+  private readonly options: SearchOptions;
+  private readonly jobs: number;
+  private readonly began = preciseTime();
+  private readonly failedCases = new Set<string>();
+  private failedSchedules = 0;
+  /** When each schedule of the current level has ended. */
+  private endTimes: number[] = [];
+
+  constructor(options: SearchOptions, jobs: number) {
+    this.options = options;
+    this.jobs = jobs;
+  }
+
+  readonly isEnough = (): boolean => {
+    const { budgetMs = Infinity, maxFailures = Infinity } = this.options;
+    if (this.failedCases.size >= maxFailures) this.stop ??= { why: 'enough failures were found', isBudget: false };
+    if (preciseTime() - this.began > budgetMs) this.stop ??= { why: 'the time budget was used up', isBudget: true };
+    return this.stop !== null;
+  };
+
+  /** `done` and `planned` count the schedules of the current level. */
+  readonly played = ({ schedule, run }: Node<Run>, done: number, planned: number): void => {
+    if (run.broken.length > 0) this.failedSchedules++;
+    for (const finding of run.harms.filter((each) => !this.failedCases.has(caseIdOf(each)))) {
+      this.failedCases.add(caseIdOf(finding));
+      this.options.found?.(`${finding.harm} (${scheduleText(schedule)})`);
+    }
+    this.endTimes.push(preciseTime());
+    const seconds = secondsLeft(this.endTimes, planned, this.jobs);
+    const estimate = seconds === undefined ? '' : `, about ${seconds} s left`;
+    this.options.progress?.(
+      `depth ${schedule.length}: ${done} of ${planned} schedules, ${this.failedSchedules} failed so far${estimate}`,
+    );
+    if (done === planned) this.endTimes = [];
+  };
+}
+
+export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
+  const { spec, here, journal, part, signal } = options;
+  /** Without a network namespace for each, two runs cannot both use a fixed port. */
+  const hasFixedPort = typeof spec.server?.port === 'number' || spec.server?.url !== undefined;
+  const jobs = hasFixedPort && !plan.isContained ? 1 : options.jobs;
+  const supervisor = plan.powerLoss === true ? supervisorFor(spec) : undefined;
+  const player = new EffectsPlayer({
+    spec,
+    here,
+    isContained: plan.isContained,
+    isPruned: plan.isPruned,
+    /** A process that has served another schedule would bring its unsynced writes along. */
+    mayReuse: plan.only === null && supervisor === undefined,
+    supervisor: supervisor !== undefined && 'path' in supervisor ? supervisor.path : undefined,
+    jobs,
+    signal,
+  });
+  const progress = new Progress(options, jobs);
+  try {
+    const { isEnough, played } = progress;
+    const { play } = player;
+    const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, part, jobs, play, isEnough, played });
+    const stop = signal?.aborted === true ? { why: String(signal.reason), isBudget: false } : progress.stop;
+    const tracedTree = await traced(tree, { journal, jobs }, (schedule, root, record) =>
+      play(schedule, root, true, record),
+    );
+    const whyNoPowerLoss = supervisor !== undefined && 'whyNot' in supervisor ? supervisor.whyNot : undefined;
+    const { result, schedules } = resultOf(plan, tracedTree, stop, whyNoPowerLoss);
+    return { result: { ...result, oddities: [...(await player.takeServerChanges()), ...result.oddities] }, schedules };
+  } finally {
+    await player.close();
+  }
+}
+
+/** The result of all shards, from the runs in their journal. Nothing is run, so a schedule that no shard has is not judged. */
+export async function mergedEffects(plan: EffectsPlan, journal: Journal): Promise<EffectsResult> {
+  const play = async () => undefined;
+  const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, play });
+  return resultOf(plan, await traced(tree, { journal }, play), null);
+}

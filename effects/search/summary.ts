@@ -1,0 +1,249 @@
+/**
+ * Turns a run that has just ended into the `Run` that the search keeps (`run.ts` describes its fields). The history is checked, the
+ * violations are explained, and what later runs need to know about the program is noted, such as its fault points and its polls.
+ * A *poll* is a read or a statement that the program repeats even while it is idle. It gets no faults.
+ */
+import { createHash } from 'node:crypto';
+import type { Point } from '../../harness/search/tree.ts';
+import { explain } from '../advice/explanation.ts';
+import { changeText } from '../advice/failure-context.ts';
+import { withClockStepsJoined, withoutQueries } from '../advice/shown-events.ts';
+import { check, type Violation } from '../check/check.ts';
+import { caseId, RULES } from '../check/rules/index.ts';
+import type { Recording } from '../drivers/driver.ts';
+import { usualAnswersIn } from '../drivers/response-shapes.ts';
+import type { RunContext } from '../drivers/run-context.ts';
+import { actionBeforeRefusal } from '../drivers/undescribed-jobs.ts';
+import { type CallEvent, callsIn, changesIn } from '../history/events.ts';
+import type { History } from '../history/history.ts';
+import { deliveriesIn } from '../history/jobs.ts';
+import { BACKGROUND, kindOfCall, lanesOf } from '../history/lanes.ts';
+import { parsePoint, statementAt } from '../history/points.ts';
+import { hasWritten } from '../history/statements.ts';
+import { isClockStep } from '../history/time.ts';
+import { countedEffectsOf, writersOf } from '../history/writers.ts';
+import { writersIn } from './coverage.ts';
+import { problemOf, reportUnnamedItems, unknownReadText } from './problems.ts';
+import type { Run } from './run.ts';
+
+/** Removes from a text the secrets, and the ids and paths that are new in every run. */
+type Scrub = (text: string) => string;
+
+const SILENT_SECOND_WORKER =
+  'the second worker sent no statement within limits.repairMs of its start, so the race between two consumers may not have taken place';
+
+const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
+
+export function summaryOf(context: RunContext, recording: Recording, history: History): Run {
+  const { spec, time, isFaultless } = context;
+  const hideSecrets = context.deployment.credentials.hiding(context.nonce);
+  const scrubbed: Scrub = (text) => context.scrubbed(hideSecrets(text));
+
+  const verdict = check(spec, history);
+  const problem = problemOf(context, history, verdict.violations);
+  /** A violation is not held against a program whose run cannot be judged. */
+  const violations = problem === undefined ? firstOfEachCase(verdict.violations) : [];
+  const broken = violations.map(idOf);
+  const consequences = violations.length === 0 ? [] : verdict.consequences.map(idOf);
+  reportUnnamedItems(context, history, violations);
+  const warnings = violations.length > 0 ? [] : warningsOf(context, recording, verdict.warnings);
+  const { found, missed } = context.lookups.all;
+  const hasOnlyHung =
+    history.limit?.kind === 'time' && violations.length > 0 && violations.every(({ rule }) => rule === 'EFFECT-ENDS');
+
+  return {
+    points: pointsOf(context, recording),
+    struck: context.faults.injector.struck,
+    ending: recording.ending,
+    history: digestOfTries(history, recording.ending),
+    broken,
+    alsoBroken: [...new Set(consequences)].filter((id) => !broken.includes(id)),
+    exercised: [...verdict.exercised],
+    writers: writersIn(spec, history, context.faults.firstTriedAt, context.polls.isPoll),
+    ...explanationOf(context, history, violations, scrubbed),
+    hasHung: hasOnlyHung,
+    unjudged: problem === undefined ? null : scrubbed(problem.message),
+    blame: problem?.fault ?? null,
+    warnings: [...new Set([...(context.database?.warnings ?? []), ...warnings])].map(scrubbed),
+    idle: idleCallsOf(context).map(scrubbed),
+    names: { found, missed: missed.map((miss) => ({ ...miss, text: scrubbed(miss.text) })) },
+    ...writesOf(context, history, scrubbed),
+    hasBackground: callsIn(history.events).some(({ phase }) => phase === 'background'),
+    pollingTransactions: [...context.polls.pollingTransactions],
+    answers: isFaultless ? usualAnswersIn(history.events) : [],
+    jobs: isFaultless ? backgroundKindsIn(history).map(scrubbed) : [],
+    tables: context.schedule.length === 0 ? Object.fromEntries(context.database?.tables ?? []) : {},
+    orders: recording.ordersByEffect ?? {},
+    ...(isFaultless && { commandMs: context.commandMs, earlyActions: [...context.earlyActions] }),
+    ...(spec.worker !== undefined && workerFactsOf(context, history)),
+    ...(context.provider.outlastedOutages.size > 0 && { hasOutlastedOutage: true }),
+    ...(time && { time: { jumpMs: time.jumpMs, turnMs: time.turnMs, hasSkipped: time.keeper.hasSkipped } }),
+  };
+}
+
+function firstOfEachCase(violations: readonly Violation[]): readonly Violation[] {
+  return violations
+    .filter((violation) => violations.find((each) => idOf(each) === idOf(violation)) === violation)
+    .toSorted((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule));
+}
+
+/** The fault points of the run. One has no faults if its call is a poll, or if the driver has `spared` it as the program's upkeep. */
+function pointsOf(context: RunContext, { spared = [0, 0] }: Recording): Run['points'] {
+  const [sparedFrom, sparedTo] = spared;
+  return context.faults.injector.points.map((point, index) => {
+    const isSpared = sparedFrom <= index && index < sparedTo;
+    return { ...point, faults: isSpared || isAtPoll(point, context) ? [] : [...point.faults] };
+  });
+}
+
+function isAtPoll({ id, call }: Point, { faults, polls }: RunContext): boolean {
+  const { place } = parsePoint(id);
+  const isStatementOfWorker = faults.ofWorker.has(id) && statementAt(place) !== undefined;
+  if (!isStatementOfWorker) return polls.isPolled(place);
+  /** A worker's routine is what it sends without a job. Any other statement that it repeats may be a loop inside a job. */
+  if (polls.isRoutine(place)) return true;
+  /** The first round of such a loop keeps its faults. */
+  const firstRound = faults.injector.points.find((each) => each.call === call && faults.ofWorker.has(each.id));
+  return polls.isPolled(place) && firstRound?.id !== id;
+}
+
+function workerFactsOf(context: RunContext, history: History): Partial<Run> {
+  const { spec, faults, polls, queue, races, isFaultless, awaitedActions, joblessActions } = context;
+  const { events } = history;
+  const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
+  const isAtStatementWithoutEffect = (pointId: string) => {
+    const statement = statementAt(parsePoint(pointId).place);
+    return statement !== undefined && !writers.some(({ label }) => label === statement.label);
+  };
+  return {
+    pollMs: queue.pollMs,
+    waitsForJob: races.hasHeldJobInVain,
+    hasPointInJob: faults.injector.points.some((point) => faults.ofWorker.has(point.id) && !isAtPoll(point, context)),
+    hasTwoConsumers: races.hasSeenTwoConsumers,
+    workerStatements: [...faults.ofWorker].filter(isAtStatementWithoutEffect),
+    ...(isFaultless && {
+      awaitedActions: [...awaitedActions],
+      joblessActions: [...joblessActions, ...queue.awaitedInVain],
+      actionWithOpenPayment: queue.actionWithOpenPayment,
+      skipsWaitForPayment: context.skipsWaitForPayment,
+      actionBeforeRefusal: actionBeforeRefusal(history),
+    }),
+  };
+}
+
+/** The statements and reads that got no faults because the idle program repeats them. */
+function idleCallsOf(context: RunContext): string[] {
+  const { spec, faults, events, polls } = context;
+  const pollsOfServer = faults.injector.points
+    .filter((point) => !faults.ofWorker.has(point.id) && isAtPoll(point, context))
+    .map(({ id }) => parsePoint(id).place)
+    .map((place) => statementAt(place)?.label ?? place);
+  /**
+   * Of the worker's routine, only the statements that take a job or make an effect are named. Whether the others come depends on the
+   * speed of the machine, and would make the report differ from run to run.
+   */
+  const takingJobs = deliveriesIn(events).flatMap(({ taken }) => (taken?.isRoutine ? taken.label : []));
+  const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
+  const makingEffects = writers.flatMap(({ isRoutine, label }) => (isRoutine ? label : []));
+  return [...new Set([...pollsOfServer, ...takingJobs, ...makingEffects])];
+}
+
+function warningsOf(context: RunContext, recording: Recording, ofChecker: readonly string[]): readonly string[] {
+  const { provider, deployment } = context;
+  const outage = context.outageLimitsOf(context.schedule[0]?.fault ?? 'down');
+  const limits = `limits.outageTries (${outage.tries}) or limits.outageMs (${outage.ms})`;
+  const unknownRead = unknownReadText(context);
+  return [
+    ...deployment.takeDeaths(),
+    ...provider.pages.warnings,
+    ...ofChecker,
+    ...(recording.warnings ?? []),
+    ...(hasSparedWrites(context, recording)
+      ? ['writes after the last answer got no faults: they get them only beside a "worker" or a change at a provider']
+      : []),
+    ...[...provider.lapsed].map((effect) => `a hold of ${effect} ended only because it expired at its provider`),
+    ...[...provider.outlastedOutages].map(
+      (call) =>
+        `the program retried ${call} until the outage ended at ${limits}, so it never gave up, and that path is untested`,
+    ),
+    ...(unknownRead === undefined ? [] : [unknownRead]),
+    ...(context.races.hasMissedSecondWorker ? [SILENT_SECOND_WORKER] : []),
+  ];
+}
+
+/** Whether the run without faults has taken a write for upkeep, so that it gets no faults. */
+function hasSparedWrites({ isFaultless, faults, polls }: RunContext, { spared = [0, 0] }: Recording): boolean {
+  if (!isFaultless) return false;
+  return faults.injector.points.slice(...spared).some((point) => {
+    const { place } = parsePoint(point.id);
+    /** Unless `--all` is given, only a statement that makes a write durable has this fault. */
+    const isWrite = statementAt(place) !== undefined && point.faults.includes('reply-lost');
+    return isWrite && !polls.isPolled(place);
+  });
+}
+
+/** The digest is equal for two runs with the same tries and effects, whatever their faults. Only one of them gets a second fault. */
+function digestOfTries({ events }: History, ending: string): string {
+  const tries = withClockStepsJoined(events)
+    .filter((event) => !isClockStep(event))
+    .map((event) => [
+      event.type === 'call' ? [event.from, event.effect, event.verb, event.outcome === 'refused'] : event.type,
+      changesIn(event).map(({ to }) => to),
+    ]);
+  const hasLateCall = callsIn(events).some(({ fault }) => fault === 'late');
+  return createHash('sha256')
+    .update(JSON.stringify([tries, ending, hasLateCall]))
+    .digest('hex')
+    .slice(0, 16);
+}
+
+function explanationOf(
+  context: RunContext,
+  history: History,
+  violations: readonly Violation[],
+  scrubbed: Scrub,
+): Pick<Run, 'harms' | 'story'> {
+  const { spec, root, tracer } = context;
+  const replay = tracer?.isSpoilt === false ? { record: tracer.record.name, sightings: tracer.sightings } : undefined;
+  const stderr = stderrOf(context, violations);
+  const { findings, trace } = explain(spec, history, violations, { root, stderr, replay, scrubbed });
+  const harms = findings.map(({ rule, effect, order, harm, cause, fix, reason, isTraceable, seen }) => {
+    const facts = Object.entries(reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]);
+    return {
+      rule,
+      effect,
+      order,
+      harm: scrubbed(harm),
+      cause: scrubbed(cause),
+      fix,
+      reason: { code: reason.code, facts: Object.fromEntries(facts) },
+      ...(isTraceable && { isTraceable }),
+      ...(seen && { lastChange: scrubbed(seen) }),
+    };
+  });
+  return { harms, story: [...trace] };
+}
+
+/** Servers log much, so the end of stderr is shown only if it names an error, or if nothing else says what went wrong. */
+function stderrOf({ spec, target, watchdog }: RunContext, violations: readonly Violation[]): string | undefined {
+  if (spec.server === undefined || target === undefined) return undefined;
+  const isUnexplained = watchdog.limit !== undefined || violations.some(({ rule }) => rule === 'EFFECT-WORKS');
+  return target.error ?? (isUnexplained && target.process.output.stderr.trim() !== '' ? target.said : undefined);
+}
+
+/** What the run has changed, so that a failing schedule can be compared with the nearest one that passes. */
+function writesOf({ action, polls }: RunContext, { events }: History, scrubbed: Scrub): Pick<Run, 'deeds' | 'polled'> {
+  const writes = callsIn(events).filter((call) => hasWritten(call, events));
+  const wrote = ({ label }: CallEvent) => scrubbed(`"${label}" wrote`);
+  const changes = [
+    ...events.flatMap(changesIn).map(changeText),
+    ...writes.filter((call) => !polls.isPoll(call)).map(wrote),
+  ];
+  return { deeds: { [action?.name ?? '']: changes }, polled: [...new Set(writes.filter(polls.isPoll).map(wrote))] };
+}
+
+/** The kinds of calls that the program has made while no request was open. Later runs need them to tell who made a call. */
+function backgroundKindsIn(history: History): readonly string[] {
+  const lanes = lanesOf(withoutQueries(history.events, history), [], history.asides);
+  return [...new Set([...lanes].flatMap(([call, { name }]) => (name === BACKGROUND ? kindOfCall(call) : [])))];
+}

@@ -1,0 +1,113 @@
+/**
+ * What a simulation needs to know about a composite act: its children, their TTLs, the verdicts of the real handle
+ * verification, and the deadline. `actOfDocument` derives it from a document; digests and signatures are not part of
+ * it.
+ */
+import * as z from 'zod';
+import { parseJoinRule } from '../../model/composite/join-rule.ts';
+import type { SwitchValue } from '../../model/composite/switches.ts';
+import type { InputProblem } from '../../model/input.ts';
+import { VERIFICATIONS } from '../../model/names.ts';
+import { GROUPS, type Group } from '../../model/outputs.ts';
+
+const id = z.string().min(1).max(128);
+
+const childSchema = z.strictObject({
+  child: id,
+  handle: id.optional(),
+  /** Reservation TTL in ms. */
+  ttlMs: z.int().min(1).max(1_000_000_000),
+  /** The provider voids a reservation by itself after so many ms, if the draft has such providers (AMB-25). */
+  providerExpiryMs: z.int().min(1).max(1_000_000_000).optional(),
+  /** Whether the child is in R. Optional children come after the required ones. */
+  required: z.boolean().default(true),
+  /**
+   * The child cannot reserve without posting, so it is attempted last. It comes after the other children of R
+   * (CEF-PRE-12, 14).
+   */
+  noPrepare: z.boolean().optional(),
+  /** Verdict of the handle verification at the sink (CEF-PRE-05). */
+  verification: z.enum(VERIFICATIONS),
+});
+type ActChild = z.infer<typeof childSchema>;
+
+export const groupOf = ({ required, noPrepare }: ActChild): Group =>
+  !required ? 'optional' : noPrepare === true ? 'unprepared' : 'preparing';
+
+const placeOf = (child: ActChild): number => GROUPS.indexOf(groupOf(child));
+
+export const actSchema = z.strictObject({
+  compositeId: id,
+  joinRule: z.string().max(64),
+  children: z
+    .array(childSchema)
+    .min(1)
+    .max(256)
+    .refine((children) => children[0] !== undefined && placeOf(children[0]) === 0, {
+      error: 'the first child must be required and able to prepare',
+    })
+    .refine(
+      (children) =>
+        children.every((each, index) => index === 0 || placeOf(children[index - 1] ?? each) <= placeOf(each)),
+      {
+        error: 'required children that can prepare come first, then those that cannot, then optional ones',
+      },
+    ),
+  deadlineMs: z.int().min(1).max(1_000_000_000),
+  /** Verdict on EH_C (CEF-COO-06, 07). */
+  compositeHandle: z.enum(['current', 'EF-041']),
+});
+export type Act = z.infer<typeof actSchema>;
+
+/** Why an act cannot be simulated under a profile: only mitigation allows quorums and sinks that cannot prepare. */
+export function misfitOf(act: Act, profile: SwitchValue<'profile'>): InputProblem | undefined {
+  const rule = parseJoinRule(act.joinRule);
+  const remedy = 'use ALL_REQUIRED, ALL_THEN_OPTIONAL, QUORUM(k) or BEST_EFFORT';
+  if (rule === null) return { pointer: '/act/joinRule', reason: `"${act.joinRule}" is no join rule`, remedy };
+  if (profile !== 'strict') return undefined;
+  const under = 'use a draft with profile=mitigation_cdl or profile=mitigation_nocdl';
+  if (rule.kind === 'QUORUM' || rule.kind === 'BEST_EFFORT')
+    return { pointer: '/act/joinRule', reason: `the strict profile has no ${act.joinRule}`, remedy: under };
+  const unable = act.children.find(({ noPrepare }) => noPrepare === true)?.child;
+  if (unable === undefined) return undefined;
+  return {
+    pointer: '/act/children',
+    reason: `"${unable}" cannot prepare, and the strict profile asks it to`,
+    remedy: under,
+  };
+}
+
+/**
+ * The same act with `preparing` copies of the first required child in place of those that can prepare. The other
+ * children stay.
+ */
+export function resized(act: Act, preparing: number): Act {
+  const [first] = act.children;
+  if (first === undefined) return act;
+  const same = act.children.filter((child) => groupOf(child) === 'preparing');
+  const copies = Array.from({ length: preparing }, (_, index): ActChild => {
+    const { handle: _handle, ...rest } = first;
+    const named = same[index];
+    if (named === undefined) return { ...rest, child: `${first.child}-${index + 1}` };
+    return { ...rest, child: named.child, ...(named.handle === undefined ? {} : { handle: named.handle }) };
+  });
+  return { ...act, children: [...copies, ...act.children.filter((child) => groupOf(child) !== 'preparing')] };
+}
+
+/** The same act with fewer children, for smaller counterexamples. A quorum is reduced if necessary. */
+export function withChildren(act: Act, keep: (index: number) => boolean): Act {
+  const children = act.children.filter((_, index) => keep(index));
+  const rule = parseJoinRule(act.joinRule);
+  const joinRule = rule?.kind === 'QUORUM' ? `QUORUM(${Math.min(rule.k, children.length)})` : act.joinRule;
+  return { ...act, joinRule, children };
+}
+
+/** The first composite has the act's own id; further ones at the same sinks get a number. */
+export function compositeName(act: Act, composite: number): string {
+  return composite === 0 ? act.compositeId : `${act.compositeId}#${composite + 1}`;
+}
+
+/** Name of the child at a place of an exploration. Two composites have the same children, one after the other. */
+export function childAt({ children }: Act, place: number): string {
+  return children[place % children.length]?.child ?? '';
+}

@@ -1,0 +1,270 @@
+/**
+ * A draft compiled for the engines: the five machine tables with their outputs as integer operations, observations as
+ * letters, and the monitors as tables.
+ */
+import type { EventObject } from 'xstate';
+import { type Draft, timersOf } from '../../model/composite/draft.ts';
+import { heardByChild, legEvent } from '../../model/composite/heard-events.ts';
+import { type MachineKind, machineOf } from '../../model/composite/machines.ts';
+import { ROLE_OF } from '../../model/composite/own-outputs.ts';
+import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
+import {
+  PRESENTATIONS,
+  type Presentation,
+  type Role,
+  type Timer,
+  VERIFICATIONS,
+  type Verification,
+} from '../../model/names.ts';
+import type { ObservationBody } from '../../model/observation.ts';
+import { LOG_REPLIES, type LogAccess, type LogReply, type Output } from '../../model/outputs.ts';
+import { CompiledMonitor, type Letter } from '../../properties/compiled-monitor.ts';
+import { JointMonitor } from '../../properties/joint-monitor.ts';
+import { judgementFor, type Property } from '../../properties/property.ts';
+import { Letters } from '../run/letters.ts';
+import {
+  ANSWER,
+  ARM,
+  CALL,
+  DISARM,
+  LATER,
+  MachineProgram,
+  OBSERVE,
+  SEND_CHILD,
+  SEND_LEG,
+  TELL,
+} from './machine-program.ts';
+
+export const READ = 0;
+export const CAS_COMMIT = 1;
+export const CAS_ABORT = 2;
+/** A CAS of COMMIT that carries the generation of EH_C. */
+export const CAS_COMMIT_GUARDED = 3;
+export const ACCESSES = [READ, CAS_COMMIT, CAS_ABORT, CAS_COMMIT_GUARDED] as const;
+
+/** Represents PREPARE on the wire; the child's event depends on the verdict at delivery. */
+export const PREPARE_MESSAGE = -1;
+/** The same, sent again. */
+export const PREPARE_RETRY = -2;
+
+export const accessIndex = (access: LogAccess): number =>
+  access.operation === 'read'
+    ? READ
+    : access.value === 'ABORT'
+      ? CAS_ABORT
+      : access.guarded === true
+        ? CAS_COMMIT_GUARDED
+        : CAS_COMMIT;
+
+export class CompiledDraft {
+  readonly draft: Draft;
+  readonly timers: readonly Timer[];
+  readonly head: MachineTable;
+  readonly leg: MachineTable;
+  readonly child: MachineTable;
+  readonly log: MachineTable;
+  readonly operator: MachineTable;
+  readonly monitors: readonly CompiledMonitor[];
+  readonly judge: JointMonitor;
+
+  private readonly alphabet = new Letters();
+  /** The observations met so far, and a hash of each. */
+  readonly letters = this.alphabet.all;
+  readonly letterHashes = this.alphabet.hashes;
+
+  /**
+   * Per letter: its variants for the second coordinator, for an optional child, and for a child that cannot prepare;
+   * computed on first use.
+   */
+  private readonly seconds: (number | undefined)[] = [];
+  private readonly optionals: (number | undefined)[] = [];
+  private readonly unprepareds: (number | undefined)[] = [];
+  private readonly foreigns: (number | undefined)[] = [];
+
+  readonly programs: Readonly<Record<MachineKind, MachineProgram>>;
+
+  constructor(draft: Draft, properties: readonly Property[]) {
+    this.draft = draft;
+    this.timers = timersOf(draft);
+    this.head = new MachineTable(machineOf(draft, 'head'));
+    this.leg = new MachineTable(machineOf(draft, 'leg'));
+    this.child = new MachineTable(machineOf(draft, 'child'));
+    this.log = new MachineTable(machineOf(draft, 'log'));
+    this.operator = new MachineTable(machineOf(draft, 'operator'));
+    const program = (kind: MachineKind) => new MachineProgram(this[kind], (row) => this.operationsOf(kind, row));
+    this.programs = {
+      head: program('head'),
+      leg: program('leg'),
+      child: program('child'),
+      log: program('log'),
+      operator: program('operator'),
+    };
+    const judgement = judgementFor(draft.switches);
+    this.monitors = properties.map((property) => new CompiledMonitor(property, judgement));
+    this.judge = new JointMonitor(this.monitors);
+  }
+
+  letter(role: Role, body: ObservationBody, aboutChild: boolean): number {
+    return this.intern({ role, body, about: aboutChild ? 'required' : 'composite' });
+  }
+
+  /** The same observation by the second incarnation of the coordinator. */
+  bySecond(letter: number, party: string): number {
+    return this.variant(this.seconds, letter, (source) => ({ ...source, party }));
+  }
+
+  /** The same observation about an optional child. */
+  aboutOptional(letter: number): number {
+    return this.variant(this.optionals, letter, (source) => ({ ...source, about: 'optional' }));
+  }
+
+  /** The same observation about a child that cannot prepare. */
+  aboutUnprepared(letter: number): number {
+    return this.variant(this.unprepareds, letter, (source) => ({ ...source, about: 'unprepared' }));
+  }
+
+  /** The same change of the register, written for another list of children under the same id. */
+  foreign(letter: number): number {
+    return this.variant(this.foreigns, letter, (source) => ({
+      ...source,
+      body: { ...source.body, foreign: true } as ObservationBody,
+    }));
+  }
+
+  private variant(known: (number | undefined)[], letter: number, change: (source: Letter) => Letter): number {
+    const found = known[letter];
+    if (found !== undefined) return found;
+    const made = this.intern(change(this.letters[letter] as Letter));
+    known[letter] = made;
+    return made;
+  }
+
+  private intern(letter: Letter): number {
+    return this.alphabet.number(letter);
+  }
+
+  /** Operations of a computed row. */
+  operationsOf(kind: MachineKind, row: number): Int32Array {
+    const outputs = this[kind].outputs[row];
+    if (outputs === undefined) throw new RangeError(`row ${row} of ${kind} is not filled`);
+    return Int32Array.from(outputs.flatMap((output) => this.operation(kind, output)));
+  }
+
+  private operation(kind: MachineKind, output: Output): readonly [number, number, number] {
+    switch (output.type) {
+      case 'send':
+        return kind === 'child'
+          ? [SEND_LEG, this.leg.event(legEvent(output.message)), 0]
+          : [
+              SEND_CHILD,
+              output.message.type === 'PREPARE'
+                ? output.message.retry === true
+                  ? PREPARE_RETRY
+                  : PREPARE_MESSAGE
+                : this.child.event(heardByChild(output.message)),
+              0,
+            ];
+      case 'call':
+        return [CALL, accessIndex(output.access), 0];
+      case 'arm':
+        return [ARM, this.timer(output.timer), output.mode === 'resume' ? 1 : 0];
+      case 'disarm':
+        return [DISARM, this.timer(output.timer), 0];
+      case 'tell':
+        return [TELL, this.leg.event({ type: output.order }), 0];
+      case 'answer':
+        return [ANSWER, LOG_REPLIES.indexOf(output.reply), 0];
+      case 'later':
+        return [LATER, output.write === 'COMMIT' ? CAS_COMMIT : CAS_ABORT, 0];
+      case 'observe': {
+        const about = kind === 'child' || kind === 'leg' || kind === 'operator';
+        return [OBSERVE, this.letter(ROLE_OF[kind], output.observation, about), 0];
+      }
+    }
+  }
+
+  private timer(name: Timer): number {
+    const number = this.timers.indexOf(name);
+    if (number < 0) throw new MachineRefused(`the draft has no timer "${name}"`);
+    return number;
+  }
+
+  prepareEvent(verification: Verification, act: 'accepted' | 'refused' | 'at_once', presented: Presentation): number {
+    return this.child.event({ type: 'PREPARE', verification, act, presented } as EventObject);
+  }
+
+  /**
+   * The child's events for a prepare: one per verdict on the documents' own handle, one for a refused act, and one per
+   * wrong presentation.
+   */
+  prepareEvents(): {
+    readonly verdicts: Readonly<Record<Verification, number>>;
+    readonly refused: number;
+    readonly atOnce: number;
+    readonly again: number;
+    readonly presented: Readonly<Record<Presentation, number>>;
+  } {
+    const verdicts = VERIFICATIONS.map((each) => [each, this.prepareEvent(each, 'accepted', 'bound')] as const);
+    const presented = Object.entries(PRESENTATIONS).map(
+      ([name, verdict]) => [name, this.prepareEvent(verdict, 'accepted', name as Presentation)] as const,
+    );
+    return {
+      verdicts: Object.fromEntries(verdicts) as Readonly<Record<Verification, number>>,
+      refused: this.prepareEvent('ok', 'refused', 'bound'),
+      atOnce: this.prepareEvent('ok', 'at_once', 'bound'),
+      again: this.child.event({
+        type: 'PREPARE',
+        verification: 'ok',
+        act: 'accepted',
+        presented: 'bound',
+        retry: true,
+      } as EventObject),
+      presented: Object.fromEntries(presented) as Readonly<Record<Presentation, number>>,
+    };
+  }
+}
+
+/** The observation of a party that gets a reply from the log. */
+export function answerBody(reply: LogReply, access: number): ObservationBody {
+  const operation = access === READ ? 'read' : 'cas';
+  const attempted = access === CAS_ABORT ? 'ABORT' : 'COMMIT';
+  switch (reply) {
+    case 'READ.EMPTY':
+      return { type: 'log.answered', operation, outcome: 'value', value: 'EMPTY' };
+    case 'READ.COMMIT':
+      return { type: 'log.answered', operation, outcome: 'value', value: 'COMMIT' };
+    case 'READ.ABORT':
+      return { type: 'log.answered', operation, outcome: 'value', value: 'ABORT' };
+    case 'CAS.won':
+      return { type: 'log.answered', operation, outcome: 'won', value: attempted };
+    case 'CAS.refused.COMMIT':
+      return { type: 'log.answered', operation, outcome: 'refused', value: 'COMMIT' };
+    case 'CAS.refused.ABORT':
+      return { type: 'log.answered', operation, outcome: 'refused', value: 'ABORT' };
+    case 'CAS.refused_no_value':
+      return { type: 'log.answered', operation, outcome: 'refused_no_value' };
+    case 'CAS.refused_handle':
+      return { type: 'log.answered', operation, outcome: 'refused_handle' };
+    case 'READ.unknown':
+    case 'CAS.unknown':
+      return { type: 'log.answered', operation, outcome: 'unknown' };
+  }
+}
+
+/** The observation of a child that a message reaches as this event, if there is one. */
+export function receivedBody(event: EventObject): ObservationBody | undefined {
+  const { type, value, verification, presented } = event as EventObject & {
+    readonly value?: string;
+    readonly verification?: Verification;
+    readonly presented?: Presentation;
+  };
+  if (type === 'DECISION' && (value === 'COMMIT' || value === 'ABORT')) return { type: 'decision.received', value };
+  if (type !== 'PREPARE' || verification === undefined || presented === undefined) return undefined;
+  return { type: 'prepare.received', truth: verification, ...(presented === 'bound' ? {} : { presented }) };
+}
+
+export function invokedBody(access: number): ObservationBody {
+  return access === READ
+    ? { type: 'log.invoked', operation: 'read' }
+    : { type: 'log.invoked', operation: 'cas', value: access === CAS_ABORT ? 'ABORT' : 'COMMIT' };
+}

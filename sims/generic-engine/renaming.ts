@@ -1,0 +1,149 @@
+/** Exchanges of two neighbouring symmetric parties, and what each makes of states, events, messages, timers, nodes and inboxes. */
+import { renamed } from '../../model/system/data.ts';
+import type { Member } from '../../model/system/model.ts';
+import { ABSENT, IntMap } from '../../properties/int-tables.ts';
+import { grown } from '../model-checker/state-store.ts';
+import type { Inboxes } from './inboxes.ts';
+import type { Nodes } from './nodes.ts';
+import { ARM, DISARM, type Op, RESTART, SAY, type Tables } from './tables.ts';
+
+export type Names = ReadonlyMap<string, string>;
+
+/** The state of a party with the ids in it replaced. */
+export function renamedState(tables: Tables, party: number, state: number, names: Names): unknown {
+  const value = tables.states[party]?.at(state);
+  return tables.parties[party]?.behaviour.renamed?.(value, names) ?? value;
+}
+
+const [EVENT, MESSAGE, TIMER] = [0, 1, 2];
+
+/** Images by party and number. Sorting a state asks for those of all parties, so they lie in lists and not in a hash table. */
+class Images {
+  private readonly lists: Int32Array[];
+
+  constructor(parties: number) {
+    this.lists = Array.from({ length: parties }, () => new Int32Array(0));
+  }
+
+  get(party: number, number: number): number {
+    const list = this.lists[party] as Int32Array;
+    return number < list.length ? (list[number] as number) : ABSENT;
+  }
+
+  set(party: number, number: number, image: number): number {
+    let list = this.lists[party] as Int32Array;
+    if (number >= list.length) {
+      list = grown(list, number + 1).fill(ABSENT, list.length);
+      this.lists[party] = list;
+    }
+    list[number] = image;
+    return image;
+  }
+}
+
+/** Its methods give the image of a number. Each image is computed once. */
+export class Swap {
+  readonly members: readonly [Member, Member];
+  readonly names: Names;
+  /** By party: its image. */
+  readonly parties: readonly number[];
+  private readonly tables: Tables;
+  private readonly nodes: Nodes;
+  private readonly inboxes: Inboxes;
+  private readonly images = new IntMap();
+  private readonly ofStates: Images;
+  private readonly ofNodes: Images;
+  private readonly ofInboxes: Images;
+
+  constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, members: readonly [Member, Member]) {
+    const [first, second] = members;
+    const pairs = first.parties.map((id, place): [string, string] => [id, second.parties[place] as string]);
+    const names = new Map([...pairs, ...pairs.map(([a, b]): [string, string] => [b, a])]);
+    this.tables = tables;
+    this.nodes = nodes;
+    this.inboxes = inboxes;
+    this.members = members;
+    this.names = names;
+    this.parties = tables.parties.map(({ id }) => tables.party(names.get(id) ?? id));
+    this.ofStates = new Images(tables.parties.length);
+    this.ofNodes = new Images(tables.parties.length);
+    this.ofInboxes = new Images(tables.parties.length);
+  }
+
+  party(party: number): number {
+    return this.parties[party] as number;
+  }
+
+  state(party: number, state: number): number {
+    const known = this.ofStates.get(party, state);
+    return known === ABSENT ? this.renameState(party, state) : known;
+  }
+
+  private renameState(party: number, state: number): number {
+    const image = this.tables.state(this.party(party), renamedState(this.tables, party, state, this.names));
+    return this.ofStates.set(party, state, image);
+  }
+
+  event(event: number): number {
+    const known = event <= RESTART ? event : this.images.get(EVENT, 0, event);
+    if (known !== ABSENT) return known;
+    return this.images.set(EVENT, 0, event, this.tables.event(renamed(this.tables.events.at(event), this.names)));
+  }
+
+  op({ kind, what }: Op): Op {
+    if (kind === SAY) return { kind, what };
+    return { kind, what: kind === ARM || kind === DISARM ? this.timer(what) : this.message(what) };
+  }
+
+  node(party: number, node: number): number {
+    const known = this.ofNodes.get(party, node);
+    return known === ABSENT ? this.renameNode(party, node) : known;
+  }
+
+  inbox(party: number, inbox: number): number {
+    const known = this.ofInboxes.get(party, inbox);
+    return known === ABSENT ? this.renameInbox(party, inbox) : known;
+  }
+
+  private renameNode(party: number, node: number): number {
+    const parts = this.nodes.at(party, node);
+    const image = this.nodes.number(this.party(party), {
+      ...parts,
+      state: this.state(party, parts.state),
+      timers: parts.timers.map((timer) => this.timer(timer)),
+      order: parts.order.map(([first, second]) => [this.timer(first), this.timer(second)]),
+    });
+    return this.ofNodes.set(party, node, image);
+  }
+
+  private renameInbox(party: number, inbox: number): number {
+    const { messages, echoes } = this.inboxes.at(party, inbox);
+    const image = this.inboxes.number(this.party(party), {
+      messages: messages.map((message) => this.message(message)),
+      echoes: echoes.map((message) => this.message(message)),
+    });
+    return this.ofInboxes.set(party, inbox, image);
+  }
+
+  private message(message: number): number {
+    const known = this.images.get(MESSAGE, 0, message);
+    if (known !== ABSENT) return known;
+    const { from, to, event } = this.tables.messages.at(message);
+    const image = this.tables.message(this.party(from), this.party(to), this.event(event));
+    return this.images.set(MESSAGE, 0, message, image);
+  }
+
+  private timer(timer: number): number {
+    const known = this.images.get(TIMER, 0, timer);
+    if (known !== ABSENT) return known;
+    const { party, event, name, ...rest } = this.tables.timers.at(timer);
+    const image = this.tables.timer({
+      ...rest,
+      /** A timer without an id is called by its event, and an id may be made of that of a party. */
+      name: name.replace(/[\w-]+ \d+/g, (id) => this.names.get(id) ?? id),
+      party: this.party(party),
+      event: this.event(event),
+    });
+    return this.images.set(TIMER, 0, timer, image);
+  }
+}

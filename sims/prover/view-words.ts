@@ -1,0 +1,44 @@
+/** Views in the names of the machines' states. */
+import type { MachineTable } from '../../model/machine/table.ts';
+import type { Link } from '../model-checker/link.ts';
+import type { Moves } from './moves.ts';
+import type { View } from './problem.ts';
+
+const pathsOf = (value: unknown): readonly string[] => {
+  if (typeof value === 'string') return [value];
+  return Object.entries(Object(value)).flatMap(([name, inner]) => {
+    const below = pathsOf(inner);
+    return below.length === 0 ? [name] : below.map((path) => `${name}.${path}`);
+  });
+};
+
+/** `PREPARED.HOLD`: one for each parallel region. */
+export const statePaths = (table: MachineTable, state: number): readonly string[] =>
+  pathsOf(JSON.parse(table.keys[state] as string)[0]);
+
+export function viewText(moves: Moves, view: View): string {
+  const { reactions, problem } = moves;
+  const { child: childName = 'child', leg: legName = 'its leg' } = reactions.assembly.called ?? {};
+  const { child, legs, down } = moves.locals.value(view.local);
+  const named = (party: string, table: MachineTable, state: number): string =>
+    `${party} ${statePaths(table, state).join(' and ')}`;
+  const messages = (link: Link, bits: number): readonly string[] =>
+    link.messagesOf(bits).map((message) =>
+      Object.values(message)
+        .filter((each) => typeof each === 'string')
+        .join(' '),
+    );
+  const hasLog = reactions.log.events.length > 0;
+  const whole = [
+    ...(hasLog ? moves.shared.value(view.shared).composites : []).map(({ log }) => named('log', reactions.log, log)),
+    ...moves.heads.value(view.heads).map(({ state }) => named('coordinator', reactions.head, state)),
+  ];
+  const group = moves.groupOf(view.local);
+  const sent = new Set([...messages(reactions.toChild, view.toChild), ...messages(reactions.toLeg, view.toLeg)]);
+  return [
+    ...(problem.isAlone ? [] : whole),
+    `${group === 'preparing' ? '' : `${group} `}${named(childName, reactions.child, child)}${down ? ', down' : ''}`,
+    ...legs.map((leg) => named(legName, reactions.leg, leg)),
+    `perhaps under way: ${[...sent].join(', ') || 'nothing'}`,
+  ].join('; ');
+}

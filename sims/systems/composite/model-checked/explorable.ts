@@ -1,0 +1,41 @@
+/** A composite act that people walk through by hand, and how its failure files say what could go wrong. */
+import * as z from 'zod';
+import type { Draft } from '../../../../model/composite/draft.ts';
+import { type Parsed, parsed } from '../../../../model/input.ts';
+import { judgementFor } from '../../../../properties/property.ts';
+import { PROPERTIES } from '../../../../properties/registry.ts';
+import { type Act, actSchema } from '../../../composite/act.ts';
+import type { Explorable } from '../../../model-checker/explorable.ts';
+import { isRequired } from '../required.ts';
+import { allowedFrom, allowedText } from './allowances.ts';
+import { CALM, type CompositeBounds } from './bounds.ts';
+import { compositeScene } from './good-end.ts';
+
+export const compositeSettingSchema = z.strictObject({
+  act: actSchema,
+  allow: z.string().max(1_024).describe('As `finality verify --allow` takes it.'),
+  logAccess: z.enum(['atomic', 'late', 'split']),
+});
+
+export function compositeExplorable(draft: Draft, act: Act, bounds: CompositeBounds): Explorable {
+  return {
+    system: {
+      name: draft.name,
+      replayedUnder: draft.written === undefined ? null : draft.name,
+      properties: PROPERTIES,
+      judgement: judgementFor(draft.switches),
+      isRequired: (property) => isRequired(property, draft),
+    },
+    subject: act.compositeId,
+    setting: { act, allow: allowedText(bounds), logAccess: bounds.logAccess },
+    scene: compositeScene(draft, act, bounds),
+  };
+}
+
+export function compositeBounds({
+  allow,
+  logAccess,
+}: Omit<z.infer<typeof compositeSettingSchema>, 'act'>): Parsed<CompositeBounds> {
+  const allowed = allowedFrom(allow);
+  return allowed.ok ? parsed({ ...CALM, ...allowed.value, logAccess }) : allowed;
+}

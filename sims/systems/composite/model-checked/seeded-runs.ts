@@ -1,0 +1,45 @@
+/**
+ * Seeded runs in addition to a search, for properties that need a clock or the end of a run, and for faults that the
+ * bounds of the search exclude. Without them, a draft that is wrong only in such cases would pass.
+ */
+
+import type { Act } from '../../../composite/act.ts';
+import { type Faults, MAIN_SCENARIOS, type Scenario } from '../../../composite/scenario.ts';
+import { type Sample, sampling } from '../../../run/sample.ts';
+import type { AnyScenario } from '../../../system.ts';
+import type { CompositeSystem } from '../system.ts';
+import type { CompositeBounds } from './bounds.ts';
+
+export type SeenInRuns = Sample<Act, AnyScenario>;
+
+/** The consequences of a broken promise are rare in random runs, so a third of the runs begins with one. */
+const AFTER_A_SPLIT = MAIN_SCENARIOS.filter(({ name }) => name === 'promises-broken');
+
+/** Yields the number of runs so far. */
+export function inSeededRuns(
+  system: CompositeSystem,
+  act: Act,
+  bounds: CompositeBounds,
+  runs: number,
+): Generator<number, Sample<Act, Scenario>, boolean | undefined> {
+  const within = (scenarios: readonly Scenario[]) => scenarios.map((each) => withoutRuledOut(each, bounds));
+  const planOf = (scenarios: readonly Scenario[]) => ({ act, scenarios: within(scenarios), seed: '1' });
+  return sampling(system, [
+    { plan: planOf(MAIN_SCENARIOS), runs: Math.ceil((runs * 2) / 3) },
+    { plan: planOf(AFTER_A_SPLIT), runs: Math.floor(runs / 3) },
+  ]);
+}
+
+/**
+ * Faults that a search allows by default, but that the user has excluded, are excluded from the additional runs too.
+ */
+function withoutRuledOut(scenario: Scenario, bounds: CompositeBounds): Scenario {
+  const isLogReached = bounds.logOutages === 0 && !bounds.unreachable;
+  const ruledOut: Partial<Faults> = {
+    ...(bounds.coordinatorCrashes === 0 ? { coordinatorCrash: 0 } : {}),
+    ...(bounds.childCrashes === 0 ? { childCrash: 0 } : {}),
+    ...(isLogReached ? { logOutage: 0, logGone: 0 } : {}),
+    ...(bounds.lostReplies === 'none' ? { replyLoss: 0 } : {}),
+  };
+  return { ...scenario, faults: { ...scenario.faults, ...ruledOut } };
+}

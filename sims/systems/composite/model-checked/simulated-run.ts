@@ -1,0 +1,79 @@
+/** A simulated run as an exploration can show it: without a clock, of one composite, and with no more mishaps than it had. */
+import type { Draft } from '../../../../model/composite/draft.ts';
+import type { Role } from '../../../../model/names.ts';
+import type { Observation } from '../../../../model/observation.ts';
+import type { Act } from '../../../composite/act.ts';
+import { SECOND } from '../../../composite/engine-letters.ts';
+import type { Scenario } from '../../../composite/scenario.ts';
+import { CALM, type CompositeBounds } from './bounds.ts';
+
+const ROGUE_ACTS = 4;
+
+/** What only the clock and the engine of a simulated run say. An exploration has other steps for it, or none. */
+const NOT_EXPLORED: ReadonlySet<Observation['type']> = new Set([
+  'composite.issued',
+  'bound.passed',
+  'fault',
+  'log.down',
+  'log.up',
+  'run.ended',
+]);
+const REFUSALS: ReadonlySet<Observation['type']> = new Set(['rejected', 'prepare.failed', 'compensation.answered']);
+const ATTACKS: ReadonlySet<Observation['type']> = new Set(['effect.changed', 'undo.refused', 'compensation.posted']);
+
+const UNHEARD: ReadonlySet<string> = new Set(['unknown', 'refused_no_value']);
+
+interface SimulatedRun {
+  readonly act: Act;
+  readonly bounds: CompositeBounds;
+  readonly trace: readonly Observation[];
+}
+
+export function asExploration(draft: Draft, act: Act, scenario: Scenario, trace: readonly Observation[]): SimulatedRun {
+  const explored = trace.filter(({ type }) => !NOT_EXPLORED.has(type));
+  return { act: asIssued(act, trace), bounds: boundsOf(draft, explored, scenario), trace: explored };
+}
+
+/** A scenario can make the last child optional. */
+function asIssued(act: Act, trace: readonly Observation[]): Act {
+  const issued = trace.find((each) => each.type === 'composite.issued');
+  if (issued === undefined) return act;
+  const children = act.children.map((child, index) => ({
+    ...child,
+    required: issued.children[index]?.required === true,
+  }));
+  return { ...act, joinRule: issued.joinRule, children };
+}
+
+/** Budgets for what happened. More would only add states. */
+function boundsOf(draft: Draft, trace: readonly Observation[], { logAccess }: Scenario): CompositeBounds {
+  const count = (is: (each: Observation) => boolean) => trace.filter(is).length;
+  const happened = (type: Observation['type']) => count((each) => each.type === type);
+  const crashes = (role: Role) => count((each) => each.type === 'crashed' && each.role === role);
+  const isUnheard = trace.some((each) => each.type === 'log.answered' && UNHEARD.has(each.outcome));
+  const isRefused = trace.some(({ type }) => REFUSALS.has(type));
+  const promised = new Set(trace.filter(({ type }) => type === 'prepared').map(({ party }) => party));
+  return {
+    ...CALM,
+    logAccess: logAccess === 'split' ? 'split' : 'late',
+    coordinatorCrashes: crashes('coordinator'),
+    childCrashes: crashes('child'),
+    unreachable: isUnheard,
+    lostReplies: isUnheard ? 'all' : 'none',
+    refusedWithoutValue: isUnheard,
+    refusals: isRefused,
+    storeDown: isRefused,
+    atOnce: trace.some(({ type, party }) => type === 'posted' && !promised.has(party)),
+    secondCoordinator: trace.some(({ party }) => party === SECOND),
+    revocations: happened('revoked'),
+    stops: happened('stopped'),
+    operatorActs: happened('operator.act'),
+    impatience: count((each) => each.type === 'log.invoked' && each.role === 'child' && each.value === 'ABORT'),
+    attacks: count(
+      (each) => (each.type === 'prepare.received' && each.presented !== undefined) || ATTACKS.has(each.type),
+    ),
+    rogueActs: draft.rules.coordinator === 'rogue' ? ROGUE_ACTS : 0,
+    logRestarts: crashes('log'),
+    logCollections: count((each) => each.type === 'log.effective' && each.value === 'RETIRED'),
+  };
+}

@@ -1,0 +1,43 @@
+/**
+ * Theorem 2 in a few small explorations, each with one kind of fault. They are cheap enough to be done with every
+ * search. Theorem 2 is claimed for one composite whose children are not stopped, so nothing else is needed here.
+ */
+
+import type { Draft } from '../../../../model/composite/draft.ts';
+import { property } from '../../../../properties/registry.ts';
+import { type Act, groupOf, withChildren } from '../../../composite/act.ts';
+import { type Closure, closing } from '../../../model-checker/closure.ts';
+import type { Slices } from '../../../model-checker/slices.ts';
+import { CALM, type CompositeBounds } from './bounds.ts';
+import { searchableComposite } from './scene.ts';
+
+const COMMON = { lostReplies: 'of writes', refusals: true } as const;
+
+/** `children`: number of children that can prepare. */
+const SCENES: readonly { readonly children: number; readonly bounds: Partial<CompositeBounds> }[] = [
+  { children: 2, bounds: { ...COMMON, coordinatorCrashes: 1 } },
+  { children: 2, bounds: { ...COMMON, childCrashes: 1 } },
+  { children: 1, bounds: { ...COMMON, coordinatorCrashes: 1, childCrashes: 1, logOutages: 1, losses: 1 } },
+];
+
+const MOST_STATES = 60_000;
+
+/** In words, for a report. */
+export const SMALL_SCENES =
+  'in small composites of at most 2 children that can prepare, with a crash, an outage, a lost message and refusals';
+
+/** The first children that can prepare, and one child of each other kind. */
+export function smaller(act: Act, preparing: number): Act {
+  const kept = { preparing, unprepared: 1, optional: 1 };
+  const left = { ...kept };
+  const isKept = act.children.map((child) => left[groupOf(child)]-- > 0);
+  return withChildren(act, (index) => isKept[index] === true);
+}
+
+/** Ends with the first scene that does not close. */
+export function closingSmall(draft: Draft, act: Act): Slices<Closure> {
+  const scenes = SCENES.map(({ children, bounds }) =>
+    searchableComposite(draft, smaller(act, children), { ...CALM, ...bounds }),
+  );
+  return closing(scenes, property('T2'), MOST_STATES);
+}

@@ -1,0 +1,145 @@
+/**
+ * Searches every schedule of a composite up to a bound, judged by every property that needs neither a clock nor the end
+ * of a run. If a draft violates something, it is searched again in the order of registry steps, for the shortest
+ * schedules.
+ */
+
+import { startOf, withoutEffect } from '../../../../model/composite/changed-transitions.ts';
+import type { Draft } from '../../../../model/composite/draft.ts';
+import { judgementFor, type PropertyId } from '../../../../properties/property.ts';
+import { PROPERTIES, property } from '../../../../properties/registry.ts';
+import type { VerificationResult } from '../../../../properties/results/result.ts';
+import type { Act } from '../../../composite/act.ts';
+import type { Searchable } from '../../../model-checker/assembly.ts';
+import { type Closure, type ClosureScope, closing, closureWords } from '../../../model-checker/closure.ts';
+import { type Way, wayOf } from '../../../model-checker/counterexample.ts';
+import { coverageOf } from '../../../model-checker/coverage.ts';
+import { type Explored, LARGE_LEVEL, type SearchOptions } from '../../../model-checker/explored.ts';
+import { type Reductions, Rows } from '../../../model-checker/rows.ts';
+import { sampledFailure } from '../../../model-checker/sampled-failure.ts';
+import { exploring } from '../../../model-checker/search.ts';
+import { counting, type Slices } from '../../../model-checker/slices.ts';
+import { failuresOfClosure, searchResult, shortestWays } from '../../../model-checker/verification.ts';
+import { failureOf, type Verified } from '../../../model-checker/verified.ts';
+import { isLeftOut, isRequired } from '../required.ts';
+import { CompositeSystem } from '../system.ts';
+import { type CompositeBounds, namedBounds } from './bounds.ts';
+import { type Estimate, tooLarge } from './estimate.ts';
+import { BY_STEP } from './observer.ts';
+import { searchableComposite } from './scene.ts';
+import { inSeededRuns } from './seeded-runs.ts';
+import { closingSmall, SMALL_SCENES } from './small-closure.ts';
+import { unseen } from './unseen.ts';
+import { judged, judgedBeside, withoutOccasion } from './verdicts.ts';
+
+export interface VerificationOptions extends Reductions, Pick<SearchOptions, 'order' | 'symmetry' | 'packed'> {
+  readonly mostStates: number;
+  /** In bytes. */
+  readonly mostBytes: number;
+  /** Where Theorem 2 is judged. */
+  readonly closure: ClosureScope;
+  /** Limit for the graph in which Theorem 2 is judged. */
+  readonly mostGraphStates: number;
+  /** Number of additional seeded runs for what the search cannot judge; 0: none. */
+  readonly runs: number;
+}
+
+/** Limit for a wrong draft, which may have endlessly many states that show nothing new. */
+const AMPLE_STATES = 300_000;
+
+/** Yields progress. A caller that sends `true` interrupts the search and gets the results so far. */
+export function* verifying(
+  draft: Draft,
+  act: Act,
+  bounds: CompositeBounds,
+  options: VerificationOptions,
+): Slices<Verified> {
+  const system = new CompositeSystem(draft);
+  const inRuns = yield* counting('seeded runs', inSeededRuns(system, act, bounds, options.runs));
+  const searched = searchableComposite(draft, act, bounds);
+  const rows = new Rows(searched.assembly(BY_STEP), options);
+  const estimate = yield* tooLarge(draft, act, bounds, BY_STEP, options);
+  /** A search that cannot fit is not started: the result has one state and the reason. */
+  const mostStates = estimate === undefined ? options.mostStates : 0;
+  const claimed = BY_STEP.filter((each) => isRequired(each, draft)).map(({ id }) => id);
+  const ample = { states: AMPLE_STATES, violated: claimed };
+  /** A draft that has passed the seeded runs is likely to be searched to the end. */
+  const groupedFrom = inRuns.runs > 0 && inRuns.violated.size === 0 ? LARGE_LEVEL : undefined;
+  const all = yield* exploring(rows, { ...options, mostStates, never: [], ample, groupedFrom });
+  const violated = all.violated.filter(({ id }) => !isLeftOut(property(id as PropertyId), draft));
+  const explored: Explored = { ...all, violated };
+  const ways = yield* waysOf(searched, options, rows, explored);
+  const closed = yield* closureOf(draft, act, bounds, options, explored);
+  const judgedDraft = { ...draft, properties: PROPERTIES, judgement: judgementFor(draft.switches) };
+  const found = [
+    ...[...ways].map(([id, way]) => failureOf(judgedDraft, searched.setting, property(id), way, [])),
+    ...(closed === undefined ? [] : failuresOfClosure(judgedDraft, property('T2'), closed)),
+  ];
+  const known = new Set<string>(found.map(({ summary }) => summary.property));
+  for (const [id, run] of inRuns.violated) {
+    if (known.has(id) || (id === 'T2' && options.closure.kind === 'left out')) continue;
+    found.push(sampledFailure(judgedDraft, system, act, run));
+  }
+  const result: VerificationResult = {
+    draft: draft.name,
+    composite: act.compositeId,
+    children: act.children.length,
+    bounds: namedBounds(bounds),
+    ...searchResult(explored, options),
+    ...(estimate !== undefined && { bounded: doesNotFit(estimate, options) }),
+    properties: PROPERTIES.map((each) =>
+      withoutOccasion(
+        judgedBeside(judged(each, draft, act, bounds, explored, closed, options.closure), draft, inRuns, {
+          scope: options.closure,
+          isComplete: explored.ended === 'complete',
+        }),
+        unseen(draft, act, bounds, options.closure.kind !== 'left out'),
+      ),
+    ),
+    closure: closureWords(closed, options.closure.kind === 'small' ? SMALL_SCENES : 'within the same bounds'),
+    coverage: coverageOf(rows.reactions, explored.took),
+    failures: found.map(({ summary }) => summary),
+  };
+  return {
+    result,
+    traces: found.map(({ trace }) => trace),
+    interrupted: explored.ended === 'interrupted' || inRuns.interrupted,
+    withoutEffect: withoutEffect(draft, startOf(draft), [rows.reactions, ...(closed?.tables ?? [])]),
+  };
+}
+
+function doesNotFit({ states, bytes }: Estimate, { mostBytes }: VerificationOptions): string {
+  const rounded = (count: number) => (count < 1_000 ? count.toFixed(1) : count.toExponential(0));
+  const gibibytes = (count: number) => rounded(count / 2 ** 30);
+  const about = rounded(states);
+  return `not begun: about ${about} states are estimated, ${gibibytes(bytes)} GiB where ${gibibytes(mostBytes)} are allowed`;
+}
+
+/** The graph is built after the search, and only for a draft that claims Theorem 2. */
+function* closureOf(
+  draft: Draft,
+  act: Act,
+  bounds: CompositeBounds,
+  { closure, mostGraphStates }: VerificationOptions,
+  { ended }: Explored,
+): Slices<Closure | undefined> {
+  if (closure.kind === 'left out' || ended === 'interrupted') return undefined;
+  if (closure.kind === 'small') return isRequired(property('T2'), draft) ? yield* closingSmall(draft, act) : undefined;
+  return yield* closing([searchableComposite(draft, act, bounds)], property('T2'), mostGraphStates, closure.fairness);
+}
+
+/** The shortest schedule in registry steps, or the known one if the second search ends early. */
+function* waysOf(
+  searched: Searchable,
+  options: VerificationOptions,
+  rows: Rows,
+  { violated, ended }: Explored,
+): Slices<ReadonlyMap<string, Way>> {
+  const ways = new Map(violated.map((found) => [found.id, wayOf(rows, found, options.symmetry, searched.nameOf)]));
+  if (options.order === 'registry steps' || ended === 'interrupted') return ways;
+  /** A search that did not end breadth first would not end in this order either. */
+  const mostStates = ended === 'ample' ? AMPLE_STATES : options.mostStates;
+  const shortest = yield* shortestWays(searched, BY_STEP, [...ways.keys()], { ...options, mostStates, never: [] });
+  for (const [{ id }, way] of shortest) if (way.length < (ways.get(id)?.length ?? Infinity)) ways.set(id, way);
+  return ways;
+}

@@ -1,0 +1,29 @@
+/** Runs the suite for hooks in this process, and reads its result. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { ConformanceResult } from '../../../../properties/results/result.ts';
+import { type Conformance, runConformance } from '../../../../runs/library/conformance.ts';
+import type { ConformanceOptions } from '../../../../runs/library/conformance-plan.ts';
+import type { Design } from './mutants.ts';
+
+export async function inFolder<T>(work: (folder: string) => Promise<T>): Promise<T> {
+  const folder = mkdtempSync(join(tmpdir(), 'finality-hooks-'));
+  return work(folder).finally(() => rmSync(folder, { recursive: true, force: true }));
+}
+
+/** A module can only be named by its file, so one is written that hands over to the design. */
+export const testDesign = (design: Design, options: ConformanceOptions = {}, prefix = ''): Promise<Conformance> =>
+  inFolder(async (folder) => {
+    const file = join(folder, 'hooks.mjs');
+    Reflect.set(globalThis, folder, design);
+    writeFileSync(file, `export const createHooks = globalThis[${JSON.stringify(folder)}];`);
+    const run = runConformance('sink', `hooks:${prefix}module:${file}`, options);
+    return run.finally(() => Reflect.deleteProperty(globalThis, folder));
+  });
+
+/** Each hook that is blamed, with its reason. */
+export function blamedIn({ cases, random }: ConformanceResult): readonly string[] {
+  const all = [...cases, ...(random?.found ?? []).flatMap((each) => each.case ?? [])];
+  return [...new Set(all.flatMap(({ reasons = [] }) => reasons.map(({ code, facts }) => `${facts.hook} ${code}`)))];
+}

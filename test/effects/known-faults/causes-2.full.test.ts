@@ -1,0 +1,70 @@
+/** The reports of the failures in test/corpus/effects/causes-2/, whose expected.json has the true causes. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { testEffects } from '../../../runs/library/effects.ts';
+import { inCorpus } from '../../corpus.ts';
+import { flat, tester } from '../tested.ts';
+import { reportOf } from './causes.ts';
+
+const { written } = tester();
+
+test.each([
+  ['01', /> \d+ webhook#1 UPDATE products .* Cause webhook#1 payment.done read .* then ran .*"UPDATE products/],
+  [
+    '02',
+    /> \d+ webhook#1 INSERT INTO events .* Cause webhook#1 .*\(the reply was 503\), ran "INSERT INTO events .* webhook#2 .* answered 200/,
+  ],
+  ['03', /Cause in the program \(outside any request\), POST \/messages had no effect.* to 0 \(error\) outside/],
+  ['04', /Cause .* killed.* from 0 \(pending\) to 0 \(processing\)/],
+  ['05', /started again .*> \d+ \S+ POST \/messages.* Cause after the restart the request was sent again/],
+  ['06', /Cause .* to 0 \(failed\) during pay, after it sent GET \/payments\/payment_1 \(the reply was 503\)/],
+  ['07', /> \d+ topup#2 POST \/charges.* Neither call had an idempotency key/],
+  ['08', /Cause in refund, POST \/refunds did not go through.* After that call it ran "UPDATE orders/],
+  ['09', /Cause while book#1 waited .* book#1 then sent POST \/events/],
+  [
+    '10',
+    /^[^>]*> \d+ redelivery UPDATE orders [^>]*> \d+ program .* Cause redelivery ran "UPDATE orders .* Before that, .* cancel sent POST \/refunds .* to 1 \(processing\) when redelivery ran "UPDATE orders/,
+  ],
+  [
+    '11',
+    /^(?!.*> \d+ checkout#2).*> \d+ checkout#1 POST \/holds.* Cause checkout#1 sent POST \/holds .* ran "UPDATE orders.* No abort \(POST \/voids\) was sent/,
+  ],
+  ['12', /Cause .* from true to broken during webhook#2/],
+  ['13', /> \d+ refund#2 POST \/refunds.* different idempotency keys Fix .* the id of the order or refund/],
+  ['14', /Cause (.* at the same time|.*while \S+ waited|\S+ read ).* idempotency key/],
+  ['15', /Cause the program \(outside any request\) ran "UPDATE products SET stock = stock \+ \?/],
+  ['16', /> \d+ failed UPDATE orders .* Cause failed ran "UPDATE orders/],
+  ['17', /> \d+ generate COMMIT .* Cause generate .* ran "COMMIT" \(the reply was lost\), ran "UPDATE accounts/],
+  [
+    '18',
+    /> \d+ webhook#1 INSERT INTO events .* Cause webhook#1 ran "INSERT INTO events .* killed; then webhook#2 .* answered 200/,
+  ],
+  [
+    '19',
+    /Cause in pay, POST \/transactions took effect and got no clear answer, yet pay was refused.* to 0 \(failed\) during pay/,
+  ],
+  [
+    '20',
+    /^[^>]*> \d+ webhook INSERT INTO refunds .* Cause refund ran .* when webhook refund.done ran "INSERT INTO refunds/,
+  ],
+])('the report of %s in the second batch tells what led to the harm', async (program, told) => {
+  expect(await reportOf(program, 'causes-2')).toMatch(told);
+});
+
+test('an event that was handled comes again after a later action', async () => {
+  const file = inCorpus('effects/causes-2/10/first.effects.yaml');
+  const { text } = await testEffects(file, { only: 'webhook-twice', depth: 1, yesSandbox: true });
+  expect(flat(text)).toMatch(
+    /Cause webhook#2 payment.done ran "UPDATE orders.* Faults webhook-twice at cancel\/api earlier/,
+  );
+});
+
+test('after a pending answer, the sign that is proposed for an unknown one is what tells of a failure', async () => {
+  const cwd = inCorpus('effects/causes-2/03');
+  const file = readFileSync(`${cwd}/effects.yaml`, 'utf8').replace(/done: .*/, 'pending: { /status: queued }');
+  const { text } = await testEffects(written(`${file}cwd: ${JSON.stringify(cwd)}`, 'pending.yaml'), {
+    schedule: `${cwd}/failure.json`,
+    yesSandbox: true,
+  });
+  expect(flat(text)).toContain('a sign such as {"/status":"error"}');
+});

@@ -1,0 +1,40 @@
+/** The reports of the failures in test/corpus/effects/causes-3/, whose expected.json has the true causes. */
+import { expect, test } from 'vitest';
+import { testEffects } from '../../../runs/library/effects.ts';
+import { inCorpus } from '../../corpus.ts';
+import { flat } from '../tested.ts';
+import { reportOf } from './causes.ts';
+
+test.each([
+  ['01', /Cause in compose, POST \/mail had no effect/],
+  ['02', /> \d+ refund POST \/refunds.* Cause .*POST \/transfers \(the reply was 503\), ran "UPDATE refunds/],
+  ['03', /Cause in tick#1, POST \/credits did not go through.* Before that call it ran "UPDATE bets/],
+  ['04', /Cause .*\(outside any request\) ran "DELETE FROM reservations.* neither cancelled nor refunded/],
+  ['05', /> \d+ payment-fails UPDATE orders/],
+  ['06', /Cause pay-again sent POST \/sessions .* then page /],
+  ['07', /Cause .*POST \/mail \(mail took effect; the reply was 500\)/],
+  ['08', /> \d+ refund#2 POST \/refunds.* without an idempotency key/],
+  ['09', /^(?!.*wrote only there).* Cause .*POST \/charges was sent again.* Passes /],
+  ['10', /premium is missing .* Cause .* then activate .* then paid /],
+  ['11', /Cause approve-both .* 2 booking for order-1a \(confirmed, confirmed\)/],
+  ['12', /Cause .* from 1 \(paid\) to 0 \(free\) during created/],
+  ['13', /mail-ann took effect twice .* Cause .*POST \/mail was sent again/],
+  ['14', /Cause .*POST \/mail.* after refund ran "INSERT INTO mails .* webhook refund.done ran "INSERT INTO mails/],
+  ['15', /Cause transact#1 answered 200; then the program was killed/],
+  ['16', /Cause paid#2, a repeat of paid#1, .* from 1 to 2 during paid#2/],
+  ['17', /^(?!.*> \d+ checkout).* Cause .*refund#1 sent POST \/refunds \(it was accepted, and will fail\)/],
+  [
+    '18',
+    /^[^>]*balance > [^>]*> \d+ payout INSERT INTO runs [^>]*> \d+ payout UPDATE miners [^>]*> \d+ program .* Cause payout read .* before earn/,
+  ],
+  ['19', /^(?!.*wrote only there).* Cause .*POST \/mail was sent again, without an idempotency key.* Passes /],
+  ['20', /> \d+ checkout#1 UPDATE products .* Cause checkout#1 read .* before checkout#2/],
+])('the report of %s in the third batch tells what led to the harm', async (program, told) => {
+  expect(await reportOf(program, 'causes-3')).toMatch(told);
+});
+
+test.each(['10', '12'])('webhook-late alone brings the event of %s after the next action', async (program) => {
+  const file = inCorpus(`effects/causes-3/${program}/first.effects.yaml`);
+  const { text } = await testEffects(file, { only: 'webhook-late', depth: 1, yesSandbox: true });
+  expect(flat(text)).toMatch(/Faults followed at activate\/answer and the late webhook of/);
+});

@@ -1,0 +1,19 @@
+/** The failures in test/corpus/effects/causes/, causes-2/ and causes-3/, whose expected.json have the true causes. */
+import { readFileSync } from 'node:fs';
+import { expect } from 'vitest';
+import { testEffects } from '../../../runs/library/effects.ts';
+import type { SavedFailure } from '../../../runs/roles.ts';
+import { inCorpus } from '../../corpus.ts';
+import { flat } from '../tested.ts';
+import { replayedAsPlanned } from './replay.ts';
+
+/** The report of a replay, as one line. Each program has the saved failure of its trial beside it. */
+export async function reportOf(program: string, batch = 'causes'): Promise<string> {
+  const at = (name: string) => inCorpus(`effects/${batch}/${program}/${name}`);
+  const { steps }: SavedFailure = JSON.parse(readFileSync(at('failure.json'), 'utf8'));
+  const { exitCode, text } = await replayedAsPlanned([steps], () =>
+    testEffects(at('effects.yaml'), { schedule: at('failure.json'), yesSandbox: true }),
+  );
+  expect(exitCode, text).toBe(1);
+  return flat(text);
+}

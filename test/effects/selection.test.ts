@@ -1,0 +1,53 @@
+/** Which faults are tried, in which order, and how long that is said to take. */
+import { expect, test } from 'vitest';
+import { secondsLeft } from '../../effects/search/search.ts';
+import { inTurns, steadiestFirst } from '../../harness/search/tree.ts';
+import { script, tester } from './tested.ts';
+
+const { tested } = tester();
+
+test('actions take turns, and repeats and doubled webhooks come before rivals', () => {
+  const steps = [
+    { fault: 'rival', at: 'pay/sql(a)#1' },
+    { fault: 'rival', at: 'pay/sql(b)#1' },
+    { fault: 'rival', at: 'refund/sql(a)#1' },
+    { fault: 'webhook-twice', at: 'pay/bank paid#1' },
+    { fault: 'repeat', at: 'refund/request#1' },
+  ] as const;
+  expect(inTurns(steps.map((step) => [step])).flat()).toEqual([4, 3, 0, 2, 1].map((place) => steps[place]));
+});
+
+test('a race by luck is played after all rivals, which force it', () => {
+  const rivals = [1, 2, 3, 4].map((count) => ({ at: `pay/sql(COMMIT) and cancel#${count}`, fault: 'rival' }) as const);
+  const lucky = { at: 'pay/request and cancel#1', fault: 'together' } as const;
+  expect(inTurns([lucky, ...rivals].map((step) => [step])).flat()).toEqual([...rivals, lucky]);
+});
+
+test('a slow start does not count towards the time that is left', () => {
+  const times = Array.from({ length: 12 }, (_, done) => 1_000 * done + 10_000 * Math.min(done, 3));
+  expect(secondsLeft(times.slice(0, 2), 93, 2)).toBeUndefined();
+  expect(secondsLeft(times, 93, 2)).toBe(81);
+});
+
+test('an unknown fault is refused with the nearest name', async () => {
+  await expect(tested(script(''), { only: 'repeat,kill-aftr' })).rejects.toThrow(/"kill-aftr" is no fault.*kill-after/);
+});
+
+test('only the selected faults are played, and a pass names its three worst blind spots', async () => {
+  const { result, text } = await tested(script('', { without: [], recover: 'true' }), { only: 'reply-lost, down' });
+  expect(result.search?.levels[1]?.ran).toBe(2);
+  expect(text).toMatch(/^Not seen +timeouts, leases and expiry/m);
+  expect(text).toContain('all faults but reply-lost, down');
+  expect(result.unseen.filter((line) => text.includes(line))).toHaveLength(3);
+});
+
+test.each([
+  [[['overlap'], ['kill-during'], ['repeat']], 'repeat'],
+  [[['together'], ['reply-lost']], 'reply-lost'],
+  [[['rival'], ['repeat']], 'rival'],
+  [[['overlap'], ['hang-up'], ['refused', 'restart']], 'overlap'],
+] as const)('of the failing schedules %j, a report shows %s', (schedules, shown) => {
+  const run = { points: [], struck: [], broken: ['harm'], unjudged: null, ending: '', history: '' };
+  const nodes = schedules.map((faults) => ({ run, schedule: faults.map((fault) => ({ at: 'pay#1', fault })) }));
+  expect(steadiestFirst(nodes)[0]?.schedule[0]?.fault).toBe(shown);
+});

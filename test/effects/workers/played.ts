@@ -1,0 +1,27 @@
+/** Plays one schedule on a program of these tests. */
+import { expect } from 'vitest';
+import { readSpec } from '../../../effects/reader/read.ts';
+import { EffectsPlayer } from '../../../effects/search/player.ts';
+import type { Run } from '../../../effects/search/run.ts';
+import type { FaultName } from '../../../harness/search/faults.ts';
+import type { EffectsFile } from '../../../runs/roles.ts';
+import { CAN_CONTAIN } from '../tested.ts';
+import { PROGRAMS } from './files.ts';
+
+/** Plays the run without faults, which must pass, and then the fault if there is one. Returns the last of the two runs. */
+export async function played(file: EffectsFile, fault?: FaultName, at = 'pay/charge.do#1'): Promise<Run> {
+  const read = readSpec(file);
+  if (!read.ok) throw new Error(JSON.stringify(read));
+  const player = new EffectsPlayer({ spec: read.value, here: PROGRAMS, isContained: CAN_CONTAIN });
+  try {
+    const root = await player.play([], undefined);
+    expect(root).toMatchObject({ broken: [], unjudged: null });
+    const run = fault === undefined ? root : await player.play([{ at, fault }], root);
+    if (run === undefined) throw new Error('the run was ended');
+    expect(run.unjudged).toBeNull();
+    expect(run.struck).toHaveLength(fault === undefined ? 0 : 1);
+    return run;
+  } finally {
+    await player.close();
+  }
+}

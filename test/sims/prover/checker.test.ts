@@ -1,0 +1,84 @@
+/** The checker accepts what the fixpoint finds, and rejects it after any damage. */
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { property } from '../../../properties/registry.ts';
+import { finished } from '../../../sims/model-checker/slices.ts';
+import { checking } from '../../../sims/prover/checker.ts';
+import { Fixpoint } from '../../../sims/prover/fixpoint.ts';
+import { Moves } from '../../../sims/prover/moves.ts';
+import type { Claim, Problem, Ranking, Rankings, View } from '../../../sims/prover/problem.ts';
+import { rankingsOf } from '../../../sims/prover/ranking.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { problemsOf } from '../../../sims/systems/composite/proved/provable.ts';
+import { allowing, invariantOf, named } from './proofs.ts';
+
+const problems = (draft: string, faults: string) => problemsOf(named(draft), plainAct(1, 1), allowing(faults));
+const safety = invariantOf(problems('reference', 'refusal')[0] as Problem);
+const check = (views: readonly View[]) => () => finished(checking(safety.moves, views));
+
+test('it runs no code of ours but the model that it is given', () => {
+  const source = readFileSync(new URL('../../../sims/prover/checker.ts', import.meta.url), 'utf8');
+  expect(source.match(/^import (?!type ).*/gm)).toBeNull();
+});
+
+test('it accepts the invariant in any order, and rejects it without any one view', () => {
+  expect(check(safety.views.toReversed())).not.toThrow();
+  for (const index of safety.views.keys()) expect(check(safety.views.toSpliced(index, 1))).toThrow('a view is missing');
+});
+
+test('it rejects a view that lacks a message, or stands twice', () => {
+  fc.assert(
+    fc.property(
+      fc.constantFrom(...safety.views),
+      fc.constantFrom('toChild' as const, 'toLeg' as const),
+      (view, link) => {
+        fc.pre(view[link] !== 0);
+        expect(check(safety.views.with(view.index, { ...view, [link]: view[link] & (view[link] - 1) }))).toThrow(
+          'a message is missing',
+        );
+        expect(check([...safety.views, view])).toThrow('listed twice');
+      },
+    ),
+  );
+});
+
+test('it rejects closed views that do not imply the claim', () => {
+  const problem = problems('reference+M-17', 'none')[0] as Problem;
+  const claims: Claim[] = [];
+  const { moves, views } = invariantOf({ ...problem, claims });
+  claims.push(...problem.claims.slice(0, 1));
+  expect(() => finished(checking(moves, views))).toThrow('a view breaks T1');
+});
+
+test('it rejects views from which a move violates a monitor', () => {
+  const moves = new Moves({ ...(problems('reference+M-17', 'none')[1] as Problem), monitors: [property('I2')] });
+  const fixpoint = new Fixpoint(moves);
+  expect(finished(fixpoint.growing(Infinity))).toMatchObject({ ids: ['I2'] });
+  expect(() => finished(checking(moves, fixpoint.views))).toThrow('a move violates a monitor');
+});
+
+const closure = invariantOf(problems('reference', 'coordinator-crash,log-outage').at(-1) as Problem);
+const rankings = rankingsOf(closure.moves, closure.fixpoint, closure.moves.problem.goal as Claim) as Rankings;
+
+test('it accepts the ranks of closure, and asks for them', () => {
+  expect(() => finished(checking(closure.moves, closure.views, rankings))).not.toThrow();
+  expect(() => finished(checking(closure.moves, closure.views))).toThrow('the goal has no ranks');
+});
+
+const replaced =
+  (from: RegExp, to: string) =>
+  ({ helpful }: Ranking) => ({
+    helpful: new Map([...helpful].map(([rank, action]) => [rank, from.test(action) ? to : action])),
+  });
+
+test.each<[string, keyof Rankings, (ranking: Ranking) => Partial<Ranking>]>([
+  ['a move raises a rank', 'always', ({ ranks }) => ({ ranks: ranks.map((rank) => -rank) })],
+  ['an open view has no helpful action', 'always', () => ({ helpful: new Map() })],
+  ['an open view has no helpful action', 'unstarted', () => ({ helpful: new Map() })],
+  ['a helpful action is not owed', 'always', replaced(/./, 'the coordinator restarts')],
+  ['a helpful action keeps the rank', 'unstarted', replaced(/^deadline/, 'resend fires at the coordinator')],
+])('it notices that %s (%s)', (flaw, which, damage) => {
+  const damaged = { ...rankings, [which]: { ...rankings[which], ...damage(rankings[which]) } };
+  expect(() => finished(checking(closure.moves, closure.views, damaged))).toThrow(flaw);
+});
