@@ -37,13 +37,12 @@ const XSTATE_TYPES: readonly string[] = [
   'sims/composite/compiled-draft.ts',
   'sims/model-checker/assembly.ts',
   'sims/model-checker/rows.ts',
-  'sims/simulator/narration.ts',
+  'sims/simulator/messages.ts',
   'sims/simulator/wiring.ts',
 ];
 
 /** Files that may be longer than 400 lines, each with its reason. */
 const LONG: Readonly<Record<string, string>> = {
-  'sims/simulator/simulator.ts': 'the hot loop stays in one file',
   'model/registry/ambiguities-composite.ts': 'data: one field a line',
   'model/registry/saga.ts': 'data: one field a line',
 };
