@@ -20,11 +20,10 @@ export function addMutations(child: Child, rules: ChildRules): void {
 
 function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
   /** A wrong presentation that the rules let through counts as verified (M-01, M-05, M-06, M-11). */
-  const isChecked = (presented: string): boolean => presented === 'bound' || rules.accepts !== presented;
-  for (const code of FAILURES)
+  for (const code of rules.accepts === 'bound' ? [] : FAILURES)
     when(
       `failed ${code}`,
-      ({ event }) => event.type === 'PREPARE' && event.verification === code && isChecked(event.presented),
+      ({ event }) => event.type === 'PREPARE' && event.verification === code && event.presented !== rules.accepts,
     );
   const unreserved = when(
     'a promise without a reservation is made',
@@ -127,15 +126,16 @@ function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRule
   ]);
   const attempts = when('a retry is another attempt', (now) => isNew(now, 'ATTEMPT'), posts());
   branch('EFFECTUATED', 'ATTEMPT', attempts);
-  change('EFFECTUATED', 'COMPENSATE', (...own) =>
-    ATTEMPTS.flatMap((attempt) => {
-      const isAgain = (now: Situation): boolean => isNew(now, 'COMPENSATE') && wasAttempt(attempt, 'reversed')(now);
-      const posted = observe({ type: 'compensation.posted', attempt, through: 'fresh' });
-      const reversed = { actions: [posted, ...answerCompensation(attempt, 'EFFECTUATED')] };
-      const rest = own.filter(({ guard }) => String(guard).startsWith(`attempt ${attempt}`));
-      return [when(`a retry of attempt ${attempt} reverses again`, isAgain, reversed), ...rest];
-    }),
-  );
+  for (const attempt of ATTEMPTS) {
+    const isAgain = (now: Situation): boolean => isNew(now, 'COMPENSATE') && wasAttempt(attempt, 'reversed')(now);
+    const posted = observe({ type: 'compensation.posted', attempt, through: 'fresh' });
+    const reverses = when(`a retry of attempt ${attempt} reverses again`, isAgain, {
+      actions: [posted, ...answerCompensation(attempt, 'EFFECTUATED')],
+    });
+    change('EFFECTUATED', 'COMPENSATE', (...all) =>
+      all.flatMap((own) => (own.guard === `attempt ${attempt} was reversed` ? [reverses, own] : [own])),
+    );
+  }
 }
 
 function wrongUndoing({ when, branch, handle }: Child, rules: ChildRules): void {

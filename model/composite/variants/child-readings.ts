@@ -1,6 +1,6 @@
 /** What a child does where the draft can be read in another way than the reference reads it. */
 import { assign, enqueueActions } from 'xstate';
-import type { Branch, ChartAction } from '../../machine/redraw.ts';
+import { type Branch, type ChartAction, listOf } from '../../machine/redraw.ts';
 import { call, observe, resume, start } from '../../machine/setup.ts';
 import type { Variant } from '../../machine/variant.ts';
 import type { Decision } from '../../names.ts';
@@ -49,11 +49,12 @@ export function addReadings(
   actions['lose the reservation'] = assign({ unable: true, lost: true });
   const lost = when('nothing is left to release', ({ context }) => context.lost);
   const releaseNothing = [...endTimers, observe({ type: 'released' }), ...report('RELEASED')];
-  change('PREPARING', 'READ.EMPTY', (own) => ({
+  const alsoIfVoided = (action: ChartAction) => (own: Branch) => ({
     ...own,
-    actions: [...promise, ...ifVoided(rules, start('provider'))],
-  }));
-  change('PREPARED.waiting', 'RESTART', () => ({ actions: resumeTimers(rules) }));
+    actions: [...listOf(own.actions), ...ifVoided(rules, action)],
+  });
+  change('PREPARING', 'READ.EMPTY', alsoIfVoided(start('provider')));
+  change('PREPARED.waiting', 'RESTART', alsoIfVoided(resume('provider')));
   handle(
     'PREPARED',
     { 'TIMER.provider': [lost, { actions: [observe({ type: 'dropped' }), 'lose the reservation'] }] },
@@ -99,8 +100,9 @@ export function addReadings(
 
   /** What is posted need not be what was prepared. */
   actions['note the change'] = assign({ changed: true });
+  const sayPosted = actions['say posted'] as ChartAction;
   actions['say posted'] = enqueueActions(({ context, enqueue }) => {
-    enqueue(observe(context.changed ? { type: 'posted', changed: true } : { type: 'posted' }));
+    enqueue(context.changed ? observe({ type: 'posted', changed: true }) : sayPosted);
   });
   const changes = when(
     'the effect is not frozen',

@@ -1,4 +1,5 @@
 /** The child sink under the rules of any draft. */
+import type { AnyStateMachine } from 'xstate';
 import type { RoleMachine } from '../../machine/setup.ts';
 import { Variant } from '../../machine/variant.ts';
 import { referenceChild } from '../child.ts';
@@ -8,8 +9,8 @@ import type { ChildRules } from '../rules.ts';
 import { addMutations } from './child-mutations.ts';
 import { addReadings } from './child-readings.ts';
 
-export function childMachine(rules: ChildRules): RoleMachine {
-  const child = new Variant<Situation>(referenceChild());
+export function childMachine(rules: ChildRules, chart: AnyStateMachine = referenceChild()): RoleMachine {
+  const child = new Variant<Situation>(chart);
   addReadings(child, rules);
   addMutations(child, rules);
   return { role: 'child', machine: child.machine(), alphabet: CHILD_ALPHABET };

@@ -1,4 +1,5 @@
 /** The head of the coordinator under the rules of any draft. */
+import type { AnyStateMachine } from 'xstate';
 import { type Branch, listOf } from '../../machine/redraw.ts';
 import { call, observe, type RoleMachine, tell } from '../../machine/setup.ts';
 import { Variant } from '../../machine/variant.ts';
@@ -12,13 +13,13 @@ type Head = Variant<{ readonly context: HeadContext; readonly event: HeadEvent }
 const DECLARE = { target: 'DECLARING' };
 const receipt = (state: 'EFFECTUATED' | 'QUORUM_MET' | 'ATTEMPTED') => observe({ type: 'receipt', state });
 
-export function headMachine(rules: CoordinatorRules): RoleMachine {
-  const head: Head = new Variant(referenceHead());
+export function headMachine(rules: CoordinatorRules, chart: AnyStateMachine = referenceHead()): RoleMachine {
+  const head: Head = new Variant(chart);
   for (const add of [addReadings, addMutations, addMitigation]) add(head, rules);
   return { role: 'coordinator-head', machine: head.machine(), alphabet: HEAD_ALPHABET };
 }
 
-function addReadings({ at, when, change, branch, handle, nest }: Head, rules: CoordinatorRules): void {
+function addReadings({ at, when, change, branch, handle, nest, guards }: Head, rules: CoordinatorRules): void {
   /** AMB-05: a rogue coordinator writes and declares anything at any time. */
   when('rogue receipt is', ({ event }, { state }) => event.type === 'ROGUE.receipt' && event.state === state);
   if (rules.coordinator === 'rogue')
@@ -40,7 +41,8 @@ function addReadings({ at, when, change, branch, handle, nest }: Head, rules: Co
       ...listOf(own.actions),
     ],
   });
-  when('EH_C may be used', ({ context }) => context.handle === 'current' || check === 'never');
+  const isCurrent = guards['EH_C may be used'] as (now: unknown) => boolean;
+  when('EH_C may be used', (now) => isCurrent(now) || check === 'never');
   change('CHECKING', 'always', (current, revoked) => [checked(current, true), checked(revoked, false)]);
   if (check !== 'in_cas') at('COMMITTING').entry = [call({ operation: 'cas', value: 'COMMIT' })];
 
@@ -50,7 +52,7 @@ function addReadings({ at, when, change, branch, handle, nest }: Head, rules: Co
   if (rules.optionalWhen === 'after_commit') at('COMMITTED').entry?.splice(2, 0, tell('DRIVE.OPTIONAL'));
 
   /** AMB-08, AMB-12: what the receipts call a stall, and an abort by a child's timer. */
-  at('STALLED').entry = [partial(rules.stalledState)];
+  if (rules.stalledState === 'COMPENSATING') at('STALLED').entry = [partial('COMPENSATING')];
   const coded = (own: Branch, index: number): Branch =>
     REASONS[index] === 'CHILD_TIMER_ABORT' ? { ...own, actions: [abortReceipt('EF-048')] } : own;
   if (rules.abortByChildCode === 'EF-048') change('ABORTED.receipt', 'always', (...all) => all.map(coded));

@@ -1,4 +1,5 @@
 /** A leg of the coordinator under the rules of any draft. */
+import type { AnyStateMachine } from 'xstate';
 import type { RoleMachine } from '../../machine/setup.ts';
 import { Variant } from '../../machine/variant.ts';
 import type { ChildState } from '../../names.ts';
@@ -14,9 +15,9 @@ const reports =
   ({ event }: Heard): boolean =>
     applies && event.type === 'REPORT' && states.includes(event.state);
 
-export function legMachine(rules: CoordinatorRules): RoleMachine {
+export function legMachine(rules: CoordinatorRules, chart: AnyStateMachine = reference.referenceLeg()): RoleMachine {
   const { ask, attempt, attemptAgain, childIs, compensateAgain, issue, tellChild } = reference;
-  const leg = new Variant<Heard>(reference.referenceLeg());
+  const leg = new Variant<Heard>(chart);
   const { when, branch, handle, nest } = leg;
 
   /** CEF-PRE-14: under mitigation, a child that cannot prepare is attempted once the others have settled. */

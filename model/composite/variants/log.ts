@@ -1,4 +1,5 @@
 /** The decision log under the rules of any draft. A correct log answers alike on both of its nodes. */
+import type { AnyStateMachine } from 'xstate';
 import { type Branch, branchesIn, type NewState } from '../../machine/redraw.ts';
 import { answer, later, observe, type RoleMachine } from '../../machine/setup.ts';
 import { Variant } from '../../machine/variant.ts';
@@ -9,18 +10,20 @@ import type { LogRules } from '../rules.ts';
 const DECISIONS = ['COMMIT', 'ABORT'] as const;
 const VALUES = ['EMPTY', ...DECISIONS] as const;
 
-export function decisionLogMachine(rules: LogRules): RoleMachine {
-  const log = new Variant(referenceLog());
+export function decisionLogMachine(rules: LogRules, chart: AnyStateMachine = referenceLog()): RoleMachine {
+  const log = new Variant(chart);
   const { at, change, handle, nest } = log;
   const own = (value: LogValue, event: string): Branch => ({ ...branchesIn(at(value).on?.[event])[0] });
   /** M-44: the log has read EMPTY and will write later, whatever the register holds by then. */
-  if (rules.log === 'read_then_write')
+  if (rules.log === 'read_then_write') {
     for (const value of DECISIONS) change('EMPTY', `CAS.${value}`, () => ({ actions: [later(value)] }));
+    change('EMPTY', 'CAS.COMMIT.unproven', () => own('EMPTY', 'CAS.COMMIT'));
+  }
   /** AMB-05, AMB-21 */
-  const commitsIf = (may: boolean) => (): Branch =>
-    may ? own('EMPTY', 'CAS.COMMIT') : replies('CAS.refused_no_value');
-  change('EMPTY', 'CAS.COMMIT.unproven', commitsIf(rules.commitGuard !== 'log_checks_votes'));
-  change('EMPTY', 'CAS.COMMIT.participant', commitsIf(rules.commitWriters !== 'ehc_holder'));
+  if (rules.commitGuard === 'log_checks_votes')
+    change('EMPTY', 'CAS.COMMIT.unproven', () => replies('CAS.refused_no_value'));
+  if (rules.commitWriters === 'any_participant')
+    change('EMPTY', 'CAS.COMMIT.participant', () => own('EMPTY', 'CAS.COMMIT'));
 
   for (const value of VALUES) {
     const atReplica = {
