@@ -5,8 +5,8 @@ import { EXIT } from '../../runs/exit-code.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { formOfSystem } from '../../runs/fingerprints/system-form.ts';
 import { orThrow, usageError } from '../../runs/input-error.ts';
+import { isOwnModel } from '../../runs/inputs/input-kind.ts';
 import { openSystemOf, ownFrom, systemDefinitionIn } from '../../runs/inputs/own-system.ts';
-import { isProtocolFile } from '../../runs/inputs/subject.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { inSlices } from '../../runs/library/work.ts';
 import { headerOf, OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
@@ -30,7 +30,7 @@ export function comparedSystems(a: string, b: string, given: object): Pair<OpenS
   if (first === undefined || second === undefined) {
     const other = first === undefined ? a : b;
     /** This says what is wrong with a file that cannot be read. */
-    if (isProtocolFile(other)) ownFrom(other);
+    if (isOwnModel(other)) ownFrom(other);
     throw usageError(`${other} is no system of one's own: compare two systems, or two drafts`);
   }
   refuseIdle(given, "systems of one's own", (option) => option === 'children' || option === 'on');

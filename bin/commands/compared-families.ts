@@ -5,10 +5,12 @@ import { familyOf } from '../../model/family/families.ts';
 import type { Family, FamilyDraft } from '../../model/family/family.ts';
 import { SAGA_FAMILY } from '../../model/saga/draft.ts';
 import { usageError } from '../../runs/input-error.ts';
+import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { familyDraftFrom, familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { EVERY_KIND_OF_TASK } from '../../runs/inputs/examples.ts';
-import { delegationFrom, isSaga, isTask, sagaFrom } from '../../runs/inputs/subject.ts';
+import { isSaga, isTask } from '../../runs/inputs/input-kind.ts';
+import { sagaFrom } from '../../runs/inputs/saga.ts';
 import type { NamedSetting } from '../../sims/authors/compared-scenes.ts';
 import {
   EVERY_KIND_OF_STEP,

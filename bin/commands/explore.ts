@@ -9,8 +9,9 @@ import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { boundsFrom, exploredAct } from '../../runs/inputs/exploration.ts';
 import { failureJson, isFailure } from '../../runs/inputs/failure-input.ts';
+import { isOwnModel, isTask } from '../../runs/inputs/input-kind.ts';
 import { ownSystemFrom } from '../../runs/inputs/own-system.ts';
-import { isProtocolFile, isTask, systemFrom } from '../../runs/inputs/subject.ts';
+import { systemFrom } from '../../runs/inputs/recorded-system.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
 import { OpenPlaces } from '../../sims/generic-engine/places.ts';
@@ -118,7 +119,7 @@ function failureFrom(file: string, named: Parameters<typeof openedFailure>[1], c
 }
 
 function explorationFrom(file: string, options: ExploreOptions, command: Command): Exploration {
-  if (isProtocolFile(file)) {
+  if (isOwnModel(file)) {
     refuseIdle(typed(command), "a system or protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
     const system = ownSystemFrom(file);
     if (!(system instanceof ProtocolSystem)) {

@@ -8,8 +8,8 @@ import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { formOfSystem } from '../../runs/fingerprints/system-form.ts';
 import { orThrow, usageError } from '../../runs/input-error.ts';
 import { integerFrom } from '../../runs/inputs/documents.ts';
-import { openSystemOf, ownFrom } from '../../runs/inputs/own-system.ts';
-import { isProtocolFile, piecesFrom } from '../../runs/inputs/subject.ts';
+import { isOwnModel } from '../../runs/inputs/input-kind.ts';
+import { openSystemOf, ownFrom, piecesFrom } from '../../runs/inputs/own-system.ts';
 import { inSlices } from '../../runs/library/work.ts';
 import { headerOf, OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
@@ -25,7 +25,7 @@ export async function mutateOwn(
   options: Output & RunPlace & { readonly maxStates: string; readonly only?: string },
   isPatient: boolean,
 ): Promise<number> {
-  if (!isProtocolFile(file))
+  if (!isOwnModel(file))
     throw usageError(
       `${file}: mutate takes a system or protocol of one's own as its FILE (.ts or .js); a draft is named by --draft`,
     );

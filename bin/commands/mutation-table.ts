@@ -3,9 +3,10 @@
 import type { MutationTableResult } from '../../properties/results/result.ts';
 import { mutationTableText } from '../../reports/index.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
+import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
 import { integerFrom } from '../../runs/inputs/documents.ts';
 import { taskExample } from '../../runs/inputs/examples.ts';
-import { delegationFrom, sagaExample } from '../../runs/inputs/subject.ts';
+import { sagaExample } from '../../runs/inputs/saga.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../../runs/store/results.ts';

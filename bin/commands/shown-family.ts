@@ -4,7 +4,7 @@ import { type Family, ownMachinesOf } from '../../model/family/family.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import { ambiguity } from '../../model/registry/index.ts';
 import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
-import { sagaExample } from '../../runs/inputs/subject.ts';
+import { sagaExample } from '../../runs/inputs/saga.ts';
 
 /** The machines are those for a task with one effect, or for the example of an order. */
 export function shownFamily(family: Family, name: string) {

@@ -2,7 +2,7 @@
 import { parsed } from '../../model/input.ts';
 import type { RunHeader, RunUnit } from '../../reports/index.ts';
 import { badInput, InputError } from '../../runs/input-error.ts';
-import { systemFrom } from '../../runs/inputs/subject.ts';
+import { systemFrom } from '../../runs/inputs/recorded-system.ts';
 import { runCampaign } from '../../runs/library/simulate.ts';
 import type { WorkerOptions } from '../../runs/library/work.ts';
 import { checkRelease, migratedCampaign, readPlanOf } from '../../runs/store/earlier-parts.ts';

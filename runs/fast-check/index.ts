@@ -16,7 +16,7 @@ import { DELEGATION } from '../../sims/systems/delegation/system.ts';
 import { SAGA } from '../../sims/systems/saga/system.ts';
 import type { TimedScenario } from '../../sims/timed/scenario.ts';
 import { usageError } from '../input-error.ts';
-import { type Subject, subjectFrom } from '../inputs/subject.ts';
+import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-input.ts';
 import { type DraftInput, given, type Input } from '../library/given.ts';
 import { Schedules } from './arbitrary.ts';
 import { Player } from './player.ts';
@@ -68,9 +68,9 @@ function schedulesOf<Id extends string, Act, Kind extends AnyScenario>(
   document: Input,
   { draft = 'reference', faults = 'main', despiteLint = false }: ScheduleOptions,
 ): Schedules<Id, Kind> {
-  const subjectUnder = (under: Input): Subject => {
+  const subjectUnder = (under: Input): SimulationInput => {
     const asked = kind.name === 'system' ? given(under, {}) : given(document, { draft: under as DraftInput });
-    const subject = subjectFrom(asked.file, { ...asked, faults, despiteLint });
+    const subject = simulationInputFrom(asked.file, { ...asked, faults, despiteLint });
     if (subject.kind !== kind.name) throw usageError(`${asked.file} is a ${subject.kind}, not a ${kind.name}`);
     return subject;
   };

@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { LIMITS, type Parsed, parsed, refused } from '../../model/input.ts';
 import { OMIT } from '../../model/machine/omissions.ts';
 import { nearestText } from '../../model/nearest-name.ts';
+import { EACH_PIECE, type Incomplete } from '../../model/protocol/pieces.ts';
 import type { SystemDefinition } from '../../model/system/definition.ts';
 import type { Model } from '../../model/system/model.ts';
 import { systemPieces } from '../../model/system/pieces.ts';
@@ -10,7 +11,7 @@ import { isSystem, readSystem, systemModel } from '../../model/system/system-mod
 import { OpenSystem } from '../../sims/generic-engine/system.ts';
 import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { isDocumentName, readBytes } from '../files.ts';
-import { orThrow } from '../input-error.ts';
+import { orThrow, usageError } from '../input-error.ts';
 import { codeFromFile, fileOfDraft, isDraftFile, protocolFromValue } from './drafts/draft-file.ts';
 import { loadedValue } from './drafts/in-process.ts';
 
@@ -36,6 +37,17 @@ export function ownFrom(name: string, value?: object): Own {
 export function ownSystemFrom(name: string, value?: object): ProtocolSystem | OpenSystem {
   const own = ownFrom(name, value);
   return own instanceof ProtocolSystem ? own : orThrow(name, openSystemOf(own, own.more));
+}
+
+/** A protocol of one's own, and the same without each of its pieces in turn. */
+export function piecesFrom(file: string): {
+  readonly whole: ProtocolSystem;
+  readonly incomplete: readonly Incomplete[];
+} {
+  const code = orThrow(file, codeFromFile(`${file}+${OMIT}${EACH_PIECE}`));
+  if (!('protocol' in code)) throw usageError(`${file} is a system, not a protocol`);
+  const { protocol, incomplete = [] } = code;
+  return { whole: new ProtocolSystem({ name: file, protocol }), incomplete };
 }
 
 export function openSystemOf(own: OwnDefinition, more: readonly string[] = []): Parsed<OpenSystem> {

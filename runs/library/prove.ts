@@ -22,12 +22,13 @@ import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { compositeFrom } from '../inputs/composite-file.ts';
+import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
 import { familyFrom } from '../inputs/drafts/family-draft.ts';
 import { EVERY_KIND_OF_TASK, STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom } from '../inputs/exploration.ts';
+import { isOwnModel, isSaga, isTask } from '../inputs/input-kind.ts';
 import { ownFrom } from '../inputs/own-system.ts';
-import { delegationFrom, delegationSystemFrom, isProtocolFile, isSaga, isTask } from '../inputs/subject.ts';
 import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
@@ -110,7 +111,7 @@ function refuse(what: string, why: string): never {
 
 function askedOf(asked: Given, options: ProveOptions): Asked {
   const { file, draft, inline } = asked;
-  if (isProtocolFile(file)) return ofProtocol(asked, options);
+  if (isOwnModel(file)) return ofProtocol(asked, options);
   const family = familyFrom(draft, inline.definition);
   if (isSaga(file, draft) || (family !== undefined && family !== GATE_FAMILY))
     refuse('a saga', 'its steps are not interchangeable');

@@ -18,7 +18,9 @@ import { onDemandPool } from '../../sims/workers/worker-pool.ts';
 import { formOfCampaign } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { type Count, corpusFrom, durationFrom, integerFrom, shardFrom } from '../inputs/documents.ts';
-import { draftOf, isProtocolFile, isTask, type Subject, subjectFrom } from '../inputs/subject.ts';
+import { isOwnModel, isTask } from '../inputs/input-kind.ts';
+import { draftOf } from '../inputs/recorded-system.ts';
+import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-input.ts';
 import { notice } from '../notices.ts';
 import { headerOf, type OpenRun } from '../store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../store/results.ts';
@@ -93,16 +95,16 @@ export function traceOfRun(input: Input, run: Count, options: TraceOptions = {})
   return traceLines(draftOf(system), runTape(system, act, scenario, choices.tape(simulation.sites)).trace);
 }
 
-function subjectOf(asked: Given, options: TraceOptions): Subject {
+function subjectOf(asked: Given, options: TraceOptions): SimulationInput {
   const { file, draft } = asked;
   if (isTask(file, draft)) refuseIdle(options, 'a delegated task', (option) => option === 'despiteLint');
-  if (isProtocolFile(file))
+  if (isOwnModel(file))
     refuseIdle(
       options,
       "a system or protocol of one's own",
       (option) => option === 'despiteLint' || option === 'draft',
     );
-  return subjectFrom(file, { ...options, ...asked, faults: options.faults ?? SIMULATE_DEFAULTS.faults });
+  return simulationInputFrom(file, { ...options, ...asked, faults: options.faults ?? SIMULATE_DEFAULTS.faults });
 }
 
 export function planFrom(asked: Given, options: PlanOptions): ReadPlan {

@@ -19,20 +19,13 @@ import { verifyingProtocol } from '../../sims/systems/protocol/verification.ts';
 import { verifyingSaga } from '../../sims/systems/saga/verification.ts';
 import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
+import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom, EARLIER, exploredAct, refuseBesideTwoComposites } from '../inputs/exploration.ts';
+import { isOwnModel, isSaga, isTask } from '../inputs/input-kind.ts';
 import { ownSystemFrom } from '../inputs/own-system.ts';
-import {
-  delegationFrom,
-  delegationSystemFrom,
-  isProtocolFile,
-  isSaga,
-  isTask,
-  sagaBoundsOf,
-  sagaSystemFrom,
-  sagaUnder,
-} from '../inputs/subject.ts';
+import { sagaBoundsOf, sagaSystemFrom, sagaUnder } from '../inputs/saga.ts';
 import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
@@ -125,7 +118,7 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   notice(`${result.states} states in ${seconds.toFixed(1)} s`);
   if (withoutEffect !== undefined && search === compositeSearch) notice(`note: ${withoutEffect}`);
   /** `check` cannot judge the traces of a protocol, because its properties are in its own file. */
-  const traces = isProtocolFile(asked.file) ? [] : value.traces;
+  const traces = isOwnModel(asked.file) ? [] : value.traces;
   const failures = [...(value.walks ?? []), ...(value.failingRuns ?? [])];
   if (run.isStored) saveTraces(traces);
   if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));
@@ -149,7 +142,7 @@ function searchFor(
 ): (settings: Settings, limits: Limits) => Search {
   const takes = (what: string, ...own: readonly string[]): void =>
     refuseIdle(options, what, (option) => SPECIAL.includes(option) && !own.includes(option));
-  if (isProtocolFile(file)) {
+  if (isOwnModel(file)) {
     const own = ownSystemFrom(file, inline.document);
     if (own instanceof OpenSystem) takes("a system of one's own", 'symmetry', 'liveness', 'closure', 'runs');
     else takes("a protocol of one's own", 'children', 'symmetry', 'deadMessages');

@@ -1,8 +1,8 @@
 /** The concrete search is the oracle of the abstraction: every state that it reaches has all its views in the invariant. */
 import { expect, test } from 'vitest';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
+import { delegationFrom } from '../../../runs/inputs/delegated-task.ts';
 import { taskExample } from '../../../runs/inputs/examples.ts';
-import { delegationFrom } from '../../../runs/inputs/subject.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Assembly } from '../../../sims/model-checker/assembly.ts';
 import { BOUNDLESS } from '../../../sims/model-checker/explored.ts';

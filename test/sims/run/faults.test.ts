@@ -1,7 +1,7 @@
 /** The simulators of composites, tasks and sagas count their faults, and a fault that was asked for must strike. */
 import { describe, expect, test } from 'vitest';
 import { checksOf } from '../../../reports/index.ts';
-import { subjectFrom } from '../../../runs/inputs/subject.ts';
+import { simulationInputFrom } from '../../../runs/inputs/simulation-input.ts';
 import { blockValue, readBlock } from '../../../sims/run/block-journal.ts';
 import { addBlocks, type BlockResult, Campaign } from '../../../sims/run/campaign.ts';
 import { searchCampaign } from '../../../sims/run/search.ts';
@@ -13,7 +13,7 @@ const ORDER = 'examples/workflows/order-payment-shipment.workflow.json';
 const runner = inThisThread();
 
 async function simulated(file: string, faults: string, runs: number, change: object = {}) {
-  const { system, act, scenarios } = subjectFrom(file, { draft: 'reference', faults });
+  const { system, act, scenarios } = simulationInputFrom(file, { draft: 'reference', faults });
   const plan = { act, scenarios: scenarios.map((each) => ({ ...each, ...change })), seed: '1' };
   const { result } = await searchCampaign(runner, system, plan, runs, 1);
   const checks = checksOf({ kind: 'campaign', result }).filter(({ name }) => name.startsWith('fault '));
@@ -43,7 +43,7 @@ describe('a fault that is asked for', () => {
 });
 
 test('a block that an earlier release stored has no counts, so their sum says nothing about faults', () => {
-  const { system, act, scenarios } = subjectFrom(PURCHASE, { draft: 'reference', faults: 'none' });
+  const { system, act, scenarios } = simulationInputFrom(PURCHASE, { draft: 'reference', faults: 'none' });
   const block = new Campaign(system, { act, scenarios, seed: '1' }).block(0, 5, false);
   const { struck, ...old } = blockValue(block) as BlockResult;
   const read = readBlock(old, { from: 0, runs: 5, wantHashes: false }) as BlockResult;

@@ -10,7 +10,7 @@ import { twoPhase } from '../../../../examples/systems/two-phase.ts';
 import { replay, simulate, verify } from '../../../../index.ts';
 import { parsed } from '../../../../model/input.ts';
 import { ownSystemFrom } from '../../../../runs/inputs/own-system.ts';
-import { systemFrom } from '../../../../runs/inputs/subject.ts';
+import { systemFrom } from '../../../../runs/inputs/recorded-system.ts';
 import { OpenPlaces } from '../../../../sims/generic-engine/places.ts';
 import type { OpenSystem } from '../../../../sims/generic-engine/system.ts';
 import { systemNamed } from '../../../../sims/systems/index.ts';
