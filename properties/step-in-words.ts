@@ -14,6 +14,8 @@ const DETAILS: ReadonlySet<ObservationType> = new Set([
 export interface StepInWords {
   readonly role: Observation['role'];
   readonly party: string;
+  /** Each thing that it does. `text` lists them. */
+  readonly phrases: readonly string[];
   readonly text: string;
 }
 
@@ -25,5 +27,5 @@ export function stepInWords(said: readonly Observation[]): StepInWords | undefin
   const own = [first, ...others].filter(({ party }) => party === first.party);
   const words = [...new Set(own.map(eventWords))];
   const party = first.role === 'engine' ? (childOf(first) ?? 'coordinator') : first.party;
-  return { role: first.role, party, text: words.join(', ') };
+  return { role: first.role, party, phrases: words, text: words.join(', ') };
 }

@@ -21,8 +21,15 @@ export type GoodEnd = 'ahead' | 'lost' | 'unknown';
 export interface NextStep {
   /** What happens, in the words of the exploration; several outcomes have the same. */
   readonly step: string;
-  /** What the party does then. */
+  /** What the party does then, as one sentence. */
   readonly text: string;
+  /** The party that takes the step, or else the one that it is about. A partition has none. */
+  readonly party: string | undefined;
+  /** The two parts of `text` after the party's name: what sets the step off, and what follows, which may be empty. */
+  readonly lead: string;
+  readonly follows: string;
+  readonly isDelivery: boolean;
+  readonly accessesLog: boolean;
   /** It never has to happen. */
   readonly isMishap: boolean;
   readonly violates: readonly string[];

@@ -2,6 +2,7 @@
 import type { Observation, ObservationOf } from '../../model/observation.ts';
 import { dataText, eventText } from '../../model/system/data.ts';
 import type { Said } from '../../model/system/model.ts';
+import { eventWords } from '../../properties/event-words.ts';
 import { Memo } from '../../properties/int-tables.ts';
 import type { Recorder } from '../run/recorder.ts';
 import type { CachedClaim, Standings } from './conditions.ts';
@@ -16,11 +17,14 @@ export const [BY_MESSAGE, BY_ITSELF, BY_FAULT, FOR_GOOD] = [-1, -2, -3, -4];
 /** No line: the party speaks for itself. */
 export const SILENCE = -1;
 const MAX_TEXT = 2_000;
+const AFTER_LEAD = ': ';
 
 export class Narration {
   private readonly tables: Tables;
   private readonly children: Judging['children'];
   private readonly lines = new Memo<number>();
+  /** For the line of a step that has consequences, the length of what sets it off. */
+  private readonly leadLengths = new Map<number, number>();
 
   constructor(tables: Tables, children: Judging['children']) {
     this.tables = tables;
@@ -90,6 +94,13 @@ export class Narration {
     } as Observation;
   }
 
+  /** The words of a line: what sets its step off, and then what follows, if anything does. */
+  phrasesOf(line: number): readonly string[] {
+    const text = eventWords(this.observation(line, 0, 0, -1));
+    const length = this.leadLengths.get(line);
+    return length === undefined ? [text] : [text.slice(0, length), text.slice(length + AFTER_LEAD.length)];
+  }
+
   private stepLine(row: Row, by: number): number {
     const { tables } = this;
     const event = tables.events.at(row.event);
@@ -108,14 +119,16 @@ export class Narration {
     const [step, lead] =
       row.number < 0 ? (['crash', `${begun}, and CRASHES inside that step`] as const) : [kind, begun];
     const isDown = step === 'crash';
-    return this.line(row.party, {
+    const line = this.line(row.party, {
       step,
-      text: follows.length === 0 ? lead : `${lead}: ${follows.join('; ')}`,
+      text: follows.length === 0 ? lead : `${lead}${AFTER_LEAD}${follows.join('; ')}`,
       state: isDown ? 'down' : tables.stateText(row.party, row.next).slice(0, MAX_TEXT),
       ...(by === BY_MESSAGE && typeof event.from === 'string' && { from: event.from }),
       ...(row.isIgnored && by === BY_MESSAGE && { isIgnored: true }),
       ...(row.event === START && follows.length === 0 && { isDetail: true }),
     });
+    if (follows.length > 0) this.leadLengths.set(line, lead.length);
+    return line;
   }
 
   private leadOf({ party, event: number, isIgnored }: Row, by: number): readonly [Stepped['step'], string] {

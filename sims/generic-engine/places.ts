@@ -32,6 +32,13 @@ export type Ahead =
   | { readonly kind: 'none'; readonly states: number }
   | { readonly kind: 'unknown'; readonly depth: number };
 
+interface Preview {
+  readonly lines: readonly Observation[];
+  /** For each line, its words. */
+  readonly phrases: readonly (readonly string[])[];
+  readonly broken: readonly number[];
+}
+
 /** `taken`, everywhere: the number of each step among those that were possible. */
 export class OpenPlaces {
   readonly system: OpenSystem;
@@ -105,15 +112,15 @@ export class OpenPlaces {
   }
 
   /** The lines that a step would add to the trace, and the places of the monitors that they would violate. */
-  preview(
-    state: Int32Array,
-    step: Step,
-  ): { readonly lines: readonly Observation[]; readonly broken: readonly number[] } {
+  preview(state: Int32Array, step: Step): Preview {
     const { space } = this;
-    const [lines, broken]: [Observation[], number[]] = [[], []];
+    const lines: Observation[] = [];
+    const phrases: (readonly string[])[] = [];
+    const broken: number[] = [];
     space.witness = {
       line: (line, effect) => {
         lines.push(space.compiled.narration.observation(line, 0, 0, -1));
+        phrases.push(space.compiled.narration.phrasesOf(line));
         broken.push(...(effect?.violated ?? []));
       },
       sent: () => {},
@@ -124,7 +131,7 @@ export class OpenPlaces {
     } finally {
       space.witness = undefined;
     }
-    return { lines, broken };
+    return { lines, phrases, broken };
   }
 
   private along(taken: readonly number[]): Walk | undefined {
@@ -162,7 +169,7 @@ export class OpenPlaces {
 
   private nextStep(state: Int32Array, { step, next }: Possible, violated: readonly Property[]): NextStep {
     const { space, system } = this;
-    const { lines, broken } = this.preview(state, step);
+    const { lines, phrases, broken } = this.preview(state, step);
     const standings = space.standingsOf(next);
     const untrue = space.conditions.claims.filter(({ kind, holds }, index) =>
       kind === 'always' ? !holds.holds(standings) : step.kind === 'late' && step.what === index,
@@ -170,12 +177,20 @@ export class OpenPlaces {
     const violates = [...broken, ...untrue.map(({ place }) => place)].map(
       (place) => system.properties[place] as Property,
     );
-    const party = step.party < 0 ? '' : `${space.compiled.tables.idOf(step.party)}: `;
-    const does =
-      step.kind === 'lose' ? [] : lines.slice(Number(step.kind === 'repeat')).map((each) => eventWords(each));
+    const party = step.party < 0 ? undefined : space.compiled.tables.idOf(step.party);
+    /** The lines about the network's fault say no more than the step's name. */
+    const firstShown = step.kind === 'lose' ? lines.length : Number(step.kind === 'repeat');
+    const does = lines.slice(firstShown).map(eventWords).join('; ') || step.name;
+    const [lead = step.name, ...follows] = phrases.slice(firstShown).flat();
+    const copy = step.kind === 'repeat' ? ' (a copy stays on its way)' : '';
     return {
       step: step.name,
-      text: `${party}${does.join('; ') || step.name}${step.kind === 'repeat' ? ' (a copy stays on its way)' : ''}`,
+      text: `${party === undefined ? '' : `${party}: `}${does}${copy}`,
+      party,
+      lead,
+      follows: `${follows.join('; ')}${copy}`.trim(),
+      isDelivery: step.kind === 'deliver',
+      accessesLog: lines.some(({ type }) => type === 'log.invoked' || type === 'log.answered'),
       isMishap: step.isFault,
       violates: violates.filter((each) => this.system.counts(each) && !violated.includes(each)).map(({ id }) => id),
       goodEnd: 'unknown',

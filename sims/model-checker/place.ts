@@ -13,7 +13,7 @@ import { GoodEnds } from './good-ends.ts';
 import { judgedWalk } from './judged-walk.ts';
 import type { Link } from './link.ts';
 import { lostAlong } from './no-return.ts';
-import { stepName } from './step-words.ts';
+import { stepName, stepParts } from './step-words.ts';
 import type { Successor } from './successors.ts';
 import { Walks } from './walk.ts';
 import { pathTimeline } from './way-timeline.ts';
@@ -41,6 +41,10 @@ export class Places {
     const violated = steps.reduce((bits, step) => bits | step.violated, NO_PROPERTIES);
     this.ends.allow(MOST_STEPS);
     const named = (text: string) => withNames(text, system.names);
+    const namedParts = (step: Successor): ReturnType<typeof stepParts> => {
+      const { party, lead, follows, accessesLog } = stepParts(scene, step);
+      return { party: party && named(party), lead: named(lead), follows: named(follows), accessesLog };
+    };
     const isLost = (violated & scene.required) !== NO_PROPERTIES;
     return {
       subject,
@@ -52,6 +56,8 @@ export class Places {
       next: this.walks.choicesAt(state).map(({ step, words }) => ({
         step: named(stepName(step, scene.nameOf)),
         text: named(words),
+        ...namedParts(step),
+        isDelivery: step.delivers !== 0,
         isMishap: step.fault || scene.isLuck(step),
         violates: this.named(step.violated & ~violated),
         goodEnd: isLost ? 'lost' : inWords(this.ends.isKeptBy(step)),

@@ -1,5 +1,6 @@
 /** A step of an exploration in words. */
 import type { Observation } from '../../model/observation.ts';
+import type { NextStep } from '../../properties/results/exploration.ts';
 import { stepInWords } from '../../properties/step-in-words.ts';
 import type { Scene } from './scene.ts';
 import type { Successor } from './successors.ts';
@@ -20,6 +21,26 @@ export function stepWords(scene: Pick<Scene, 'rows' | 'nameOf'>, step: Successor
   const words = stepInWords(observationsOf(scene, step));
   if (words === undefined || words.role === 'engine') return stepName(step, scene.nameOf);
   return `${words.party}: ${words.text}`;
+}
+
+/** The parts of `stepWords`, for a page that lays them out. */
+export function stepParts(
+  scene: Pick<Scene, 'rows' | 'nameOf'>,
+  step: Successor,
+): Pick<NextStep, 'party' | 'lead' | 'follows' | 'accessesLog'> {
+  const observations = observationsOf(scene, step);
+  const accessesLog = observations.some(({ type }) => type === 'log.invoked' || type === 'log.answered');
+  const words = stepInWords(observations);
+  if (words === undefined || words.role === 'engine')
+    return { party: partyOfSilentStep(scene, step), lead: stepName(step, scene.nameOf), follows: '', accessesLog };
+  const [first = '', ...rest] = words.phrases;
+  return { party: words.party, lead: rest.length > 0 ? `${first},` : first, follows: rest.join(', '), accessesLog };
+}
+
+function partyOfSilentStep({ rows, nameOf }: Pick<Scene, 'rows' | 'nameOf'>, { name, child }: Successor): string {
+  if (child !== null) return nameOf(child);
+  const happensAt = rows.assembly.spontaneous.find((each) => each.name === name)?.at;
+  return happensAt === 'log' || happensAt === 'operator' ? happensAt : 'coordinator';
 }
 
 /** The name of a step, with the name of the child that it is about. */

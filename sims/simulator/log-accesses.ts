@@ -54,7 +54,10 @@ export function accessArrives(run: RunState, instance: number, access: number): 
   const isAtomic = run.scenario.logAccess === 'atomic';
   if (isAtomic && !isAwaited(run, instance, access)) return NO_REPLY_YET;
   run.events++;
-  run.narrator?.stimulus(run.now, `log access of ${run.roster.instanceName(instance)}${isAtomic ? '' : ' takes effect'}`);
+  run.narrator?.stimulus(
+    run.now,
+    `log access of ${run.roster.instanceName(instance)}${isAtomic ? '' : ' takes effect'}`,
+  );
   const reply = serve(run, instance, access);
   if (reply !== NO_REPLY_YET) return sendReply(run, instance, access, reply);
   run.schedule(run.now + run.timing.base + drawLatency(run, instance), LOG_WRITE, instance, access);

@@ -1,7 +1,8 @@
 /** A card for each party of an exploration: its state, what is on its way to it, and its possible steps as buttons. */
-import type { ExploredPlace, NextStep } from '../../../properties/results/exploration.ts';
+import type { ExploredPlace } from '../../../properties/results/exploration.ts';
 import { momentAfter } from '../figure/index.ts';
 import { html, type Markup, name, type Part } from '../markup.ts';
+import { stepButton } from './step-button.ts';
 
 /** A participant is in the timeline only once it has moved. */
 export interface OwnProtocol {
@@ -10,75 +11,65 @@ export interface OwnProtocol {
   readonly initial?: string;
 }
 
-/** `suggested`: the number of the step that begins the shortest way to a violation. */
+const LOG = 'log';
+
+/** `onward` gives the link for a step. `suggested` is the step that begins the shortest path to a violation. */
 export function partyCards(
   place: ExploredPlace,
   protocol: OwnProtocol | undefined,
   onward: (step: number) => string,
   suggested?: number,
 ): Markup {
-  const { timeline, underway, next, goodEnd } = place;
-  const { parties, events } = timeline;
-  const last = events.at(-1)?.at ?? 0;
-  const now = momentAfter(timeline, events.length - 1);
-  const before = momentAfter(
-    timeline,
-    events.findLastIndex(({ at }) => at < last),
-  );
-  const present = parties.map((each) => each.name);
-  /** The log is in the timeline only once it was asked, and is empty until then. */
-  const log = next.some(({ text }) => text.includes('the log')) ? ['log'] : [];
-  const names = protocol?.parties ?? [...new Set([...present.slice(0, 1), ...log, ...present])];
-  const steps = next
-    .map((step, number) => ({ step, number, party: partyOf(step, names) }))
-    .toSorted((a, b) => Number(a.step.isMishap) - Number(b.step.isMishap));
-  const buttons = (some: typeof steps): Part =>
-    some.length > 0 &&
-    html`<ul>${some.map(
-      ({ step, number, party }) =>
-        html`<li><a class="button step${step.isMishap && ' fault'}${number === suggested && ' suggested'}" href="${onward(number)}">${protocol !== undefined && protocol.initial === undefined ? systemLabel(step, party) : label(step, party, protocol !== undefined, next)}${consequence(step, goodEnd !== 'lost', number === suggested)}</a></li>`,
-    )}</ul>`;
-  const cards = names.map((party) => {
-    const index = present.indexOf(party);
-    const [state, earlier] = [now, before].map(
-      ({ states }) => states[index] ?? (party === 'log' ? 'EMPTY' : protocol?.initial),
-    );
-    const isNew = place.taken.length > 0 && earlier !== undefined && earlier !== state;
-    const coming = underway.find((each) => each.party === party)?.what ?? [];
-    return html`<div class="party${isNew && ' changed'}" role="group" aria-label="${party}"><h3>${name(party)}</h3><p class="state"><b>${state}</b>${isNew && html` <small>was ${earlier}</small>`}</p>${
-      coming.length > 0 && html`<p class="hint">Pending: ${coming.join(', ')}</p>`
-    }${buttons(steps.filter((each) => each.party === party))}</div>`;
+  const parties = protocol?.parties ?? partiesIn(place);
+  const faultsLast = [...place.next.entries()].toSorted(([, a], [, b]) => Number(a.isMishap) - Number(b.isMishap));
+  const hasAuthorsNames = protocol?.initial !== undefined;
+
+  function buttonsWhere(isWanted: (party: string | undefined) => boolean): Part {
+    const items = faultsLast
+      .filter(([, step]) => isWanted(step.party))
+      .map(([number, step]) => {
+        const look = { href: onward(number), isSuggested: number === suggested, hasAuthorsNames };
+        return html`<li>${stepButton(step, place, look)}</li>`;
+      });
+    return items.length > 0 && html`<ul>${items}</ul>`;
+  }
+
+  const statesOf = statesIn(place, protocol);
+  const cards = parties.map((party) => {
+    const { now, before } = statesOf(party);
+    const hasChanged = place.taken.length > 0 && before !== undefined && before !== now;
+    const state = html`<p class="state"><b>${now}</b>${hasChanged && html` <small>was ${before}</small>`}</p>`;
+    const coming = place.underway.find((each) => each.party === party)?.what ?? [];
+    const pending = coming.length > 0 && html`<p class="hint">Pending: ${coming.join(', ')}</p>`;
+    const buttons = buttonsWhere((owner) => owner === party);
+    return html`<div class="party${hasChanged && ' changed'}" role="group" aria-label="${party}"><h3>${name(party)}</h3>${state}${pending}${buttons}</div>`;
   });
-  const others = buttons(steps.filter(({ party }) => party === undefined));
-  return html`<div class="parties">${cards}${others && html`<div class="party" role="group" aria-label="Other steps"><h3>Other steps</h3>${others}</div>`}</div>`;
+  const others = buttonsWhere((owner) => owner === undefined || !parties.includes(owner));
+  const otherCard =
+    others && html`<div class="party" role="group" aria-label="Other steps"><h3>Other steps</h3>${others}</div>`;
+  return html`<div class="parties">${cards}${otherCard}</div>`;
 }
 
-/** The party that takes the step, or else the one that it is about. A partition is about all of them. */
-const partyOf = ({ text }: NextStep, names: readonly string[]): string | undefined =>
-  names.find((each) => text.startsWith(`${each}: `)) ??
-  (/^The (network|partition) /.test(text) ? [] : names).find((each) => ` ${text} `.includes(` ${each} `));
-
-/** The author of a protocol has named its events and faults, so that name leads. Ours only tell equal texts apart. */
-function label(own: NextStep, party: string | undefined, isOwn: boolean, all: readonly NextStep[]): Markup {
-  const { step, text, isMishap } = own;
-  const does = text.startsWith(`${party}: `) ? text.slice(`${party}: `.length) : text;
-  const isAmbiguous = all.some((other) => other.text === text && other.step !== step);
-  const [first, second] = isOwn && !step.startsWith('deliver ') ? [step, does] : [does, isAmbiguous ? step : does];
-  /** What sets the step off leads, and what follows from it is in small print. */
-  const [, lead = first, rest] = isOwn ? [] : (/^(.*?,) (.*)$/.exec(first) ?? []);
-  return html`${isMishap && html`<em>fault</em> `}${lead}${rest !== undefined && html` <small>${rest}</small>`}${first !== second && html` <small>${second}</small>`}`;
+/** The log is in the timeline only once it has been asked. Its card stands after the coordinator's. */
+function partiesIn({ timeline, next }: ExploredPlace): readonly string[] {
+  const present = timeline.parties.map((each) => each.name);
+  const log = next.some(({ party, accessesLog }) => party === LOG || accessesLog) ? [LOG] : [];
+  return [...new Set([...present.slice(0, 1), ...log, ...present])];
 }
 
-/** What the party takes leads, and what follows from it is in small print. */
-function systemLabel({ text, isMishap }: NextStep, party: string | undefined): Markup {
-  const does = party === undefined ? text : text.slice(`${party}: `.length);
-  const [, lead = does, rest] = /^((?:[^:{]|\{.*?\}(?=:| from ))*): (.*)$/.exec(does) ?? [];
-  return html`${isMishap && html`<em>fault</em> `}${lead}${rest !== undefined && html` <small>${rest}</small>`}`;
-}
-
-/** `isStillOpen`: the act can still end well. If not, the heading of the page says so once. */
-function consequence({ violates, goodEnd }: NextStep, isStillOpen: boolean, isSuggested: boolean): Part {
-  if (violates.length > 0) return html` <b class="violated">✗ violates ${violates.join(', ')}</b>`;
-  if (goodEnd === 'lost' && isStillOpen) return html` <b class="open">no good end after it</b>`;
-  return isSuggested && html` <b>on the way to a violation</b>`;
+/** A party's state now, and before the last step. */
+function statesIn(
+  { timeline }: ExploredPlace,
+  protocol: OwnProtocol | undefined,
+): (party: string) => { readonly now: string | undefined; readonly before: string | undefined } {
+  const { parties, events } = timeline;
+  const lastStep = events.at(-1)?.at ?? 0;
+  const endOfStepBefore = events.findLastIndex(({ at }) => at < lastStep);
+  const now = momentAfter(timeline, events.length - 1).states;
+  const before = momentAfter(timeline, endOfStepBefore).states;
+  return (party) => {
+    const index = parties.findIndex((each) => each.name === party);
+    const initial = party === LOG ? 'EMPTY' : protocol?.initial;
+    return { now: now[index] ?? initial, before: before[index] ?? initial };
+  };
 }

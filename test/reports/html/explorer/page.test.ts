@@ -8,6 +8,11 @@ import { textOf } from '../timelines.ts';
 const STEP: NextStep = {
   step: 'deliver PREPARE to pay',
   text: 'pay: reads the log',
+  party: 'pay',
+  lead: 'reads the log',
+  follows: '',
+  isDelivery: true,
+  accessesLog: true,
   isMishap: false,
   violates: [],
   goodEnd: 'ahead',
@@ -35,7 +40,7 @@ const PLACE: ExploredPlace = {
   },
   violated: [],
   goodEnd: 'ahead',
-  next: [STEP, { ...STEP, text: 'pay: crashes', isMishap: true }],
+  next: [STEP, { ...STEP, text: 'pay: crashes', lead: 'crashes', isMishap: true }],
   underway: [{ party: 'pay', what: ['DECISION ABORT'] }],
 };
 
@@ -73,11 +78,19 @@ describe('the page of a place', () => {
   });
 
   it("has every participant of a protocol before it has moved, and its author's names for steps", () => {
-    const next = [{ ...STEP, step: 'a supplier holds a place', text: 'participant 2: takes HOLD' }];
+    const words = { step: 'a supplier holds a place', party: 'participant 2', lead: 'takes HOLD' };
+    const next = [{ ...STEP, ...words, isDelivery: false }];
     const protocol = { parties: ['coordinator', 'participant 1', 'participant 2'], initial: 'free' };
     expect(textOf(pageOf({ next }, { protocol }))).toContain(
       'participant 1 free participant 2 free a supplier holds a place takes HOLD',
     );
+  });
+
+  it('puts a step on the card of its party, whatever its words are', () => {
+    const step = { ...STEP, text: 'coordinator: a, b: c', lead: 'coordinator: a, b', follows: 'c', accessesLog: false };
+    const page = pageOf({ next: [step, { ...step, party: undefined, lead: 'pay is cut off' }] });
+    expect(page).toContain('>coordinator: a, b <small>c</small></a>');
+    expect(textOf(page)).toContain('Pending: DECISION ABORT coordinator: a, b c Other steps pay is cut off');
   });
 
   it('says once that no good end is left, and at a step only if that one would lose it', () => {
@@ -95,7 +108,10 @@ describe('the page of a place', () => {
 
   it('shows hostile names as text', () => {
     const hostile = '</script><img src=x onerror=alert(1)>';
-    const page = pageOf({ subject: hostile, draft: hostile, next: [{ ...STEP, text: hostile }] }, { origin: hostile });
+    const page = pageOf(
+      { subject: hostile, draft: hostile, next: [{ ...STEP, lead: hostile, follows: hostile }] },
+      { origin: hostile },
+    );
     expect(page).not.toContain('<img');
     expect(page.match(/<\/script>/g)).toHaveLength(2);
   });
