@@ -1,4 +1,6 @@
 /** A decision log as an HTTP server, in the form in which sinks call one (docs/adapter.md). See README.md. */
+import type { IncomingMessage } from 'node:http';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { identityOf, openDecisionLog } from 'composite-finality/log';
 import { type Members, optionsBy, type Plain, RpcError, serve, warn } from './rpc.ts';
@@ -15,7 +17,15 @@ const log = await openDecisionLog(values.store ?? '').catch((error: Error) => {
 /** Each read and write of `log` throws if the store has another one by then. */
 const registerId = await identityOf(log);
 
-async function handle(method: string, { compositeId, compositeDigest, value, writer, role }: Members): Promise<object> {
+/** After a pause, most waiting requests have been given up. Node.js sees that two turns of its event loop later. */
+async function hasCallerGone({ socket }: IncomingMessage): Promise<boolean> {
+  await nextTurn();
+  await nextTurn();
+  return socket.destroyed || socket.readableEnded;
+}
+
+async function handle(method: string, params: Members, request: IncomingMessage): Promise<object> {
+  const { compositeId, compositeDigest, value, writer, role } = params;
   if (method === 'initialize') {
     const about = { log: { name: 'log server', version: '1' }, capabilities: { checksWriters: true } };
     return { protocolVersion: '0.1', logId: 'log-server', ...about };
@@ -25,6 +35,7 @@ async function handle(method: string, { compositeId, compositeDigest, value, wri
   if (typeof compositeId !== 'string' || typeof compositeDigest !== 'string')
     throw new RpcError(-32602, 'compositeId and compositeDigest are texts');
   const register = { compositeId, compositeDigest };
+  if (await hasCallerGone(request)) throw new RpcError(-32010, 'the caller has gone');
   if (method === 'log.read') return { ...(await log.read(register)), registerId };
   if (typeof writer !== 'string' || (value !== 'ABORT' && (value !== 'COMMIT' || role === 'child')))
     throw new RpcError(-32602, 'writer is a text, and value is ABORT or, for a coordinator, COMMIT');

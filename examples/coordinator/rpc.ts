@@ -50,7 +50,7 @@ export async function call(url: string, method: string, params: object, timeoutM
 /** A request without `method` in its body is no JSON-RPC message; `plain` says which call it stands for, if any. */
 export type Plain = (request: IncomingMessage, body: Members) => { method: string; params: Members } | undefined;
 
-type Handle = (method: string, params: Members) => Promise<object>;
+type Handle = (method: string, params: Members, request: IncomingMessage) => Promise<object>;
 
 export const serve = (port: number, handle: Handle, plain?: Plain): void => listen(port, answering(handle, plain));
 
@@ -67,7 +67,7 @@ export function answering(handle: Handle, plain?: Plain): RequestListener {
       const { method, params } = twin ?? body;
       [id, isPlain] = [body.id ?? null, twin !== undefined];
       if (typeof method !== 'string') throw new RpcError(-32600, 'POST a JSON-RPC request');
-      const result = await handle(method, Object(params));
+      const result = await handle(method, Object(params), request);
       send(200, isPlain ? result : { jsonrpc: '2.0', id, result });
     } catch (thrown) {
       const { code: given, data } = Object(thrown);

@@ -5,9 +5,12 @@
 import { compositeDigest } from '../../model/composite/digest.ts';
 import type { CompositeState, Decision } from '../../model/names.ts';
 import type { FromLog, Register } from '../contract/decision-log.ts';
-import type { Answer, Child, Composite, Join, Listed, NamedChild, Ports, Promised, Receipt } from './ports.ts';
+import { firstDueTime, named, preparing, promisedIn } from './children.ts';
+import { FIRST_PAUSE_MS } from './pacing.ts';
+import type { Answer, Child, Composite, Join, Listed, Ports, Receipt } from './ports.ts';
 import { type Wait, Waits } from './waits.ts';
 
+export { preparing } from './children.ts';
 export { logOver } from './log-client.ts';
 export type * from './ports.ts';
 
@@ -24,22 +27,6 @@ const CONTRADICTIONS: Readonly<Record<string, readonly string[]>> = {
 };
 
 export const registerOf = ({ compositeId, compositeDigest }: Register): Register => ({ compositeId, compositeDigest });
-export const preparing = ({ composite }: Join): Child[] => composite.children.filter(({ prepare }) => prepare);
-
-const isText = (value: unknown): value is string => typeof value === 'string' && value !== '';
-
-function promisedIn({ registerId, key }: Answer, { childId }: Child): Promised {
-  return { childId, ...(isText(registerId) && { registerId }), ...(isText(key) && { key }) };
-}
-
-function named({ promises }: Join, children: readonly Child[]): NamedChild[] {
-  return children.map(({ childId, sinkId, handle }) => {
-    const key = promises?.find((each) => each.childId === childId)?.key;
-    /** A child may have been accepted and stored without a handle. */
-    const { handleId = '' } = Object(handle);
-    return { childId, sinkId, handleId, ...(key !== undefined && { key }) };
-  });
-}
 
 interface Deadline {
   hasPassed: boolean;
@@ -51,6 +38,8 @@ export class Coordinator {
   private readonly joins = new Map<string, Join>();
   private readonly contradictions = new Set<string>();
   private readonly deadlines = new WeakMap<Join, Deadline>();
+  /** From when a promise may be due. A restarted coordinator needs none, since it tries ABORT anyway. */
+  private readonly dueTimes = new WeakMap<Join, number>();
   private readonly waits: Waits;
 
   constructor(ports: Ports) {
@@ -157,6 +146,7 @@ export class Coordinator {
     const { clock } = this.ports;
     const { deadlineAt } = join.composite;
     const missing = new Set(preparing(join));
+    this.dueTimes.set(join, firstDueTime(join, clock.now()));
     return new Promise((resolve) => {
       const end = (reason: string | undefined) => {
         missing.clear();
@@ -206,7 +196,7 @@ export class Coordinator {
       if (!UNCOMMITTED.includes(join.outcome.state)) return { value: 'COMMIT', reason };
       try {
         if (reason === undefined && !(await this.sharesLog(join))) reason = 'ANOTHER_LOG';
-        reason ??= await this.objectionOfPed(join);
+        reason ??= this.duePromise(join) ?? (await this.objectionOfPed(join)) ?? this.duePromise(join);
         return { value: await this.write(join, reason === undefined ? 'COMMIT' : 'ABORT'), reason };
       } catch (error) {
         /** The wait may outlast this process, and its alert needs the keys of the promises. */
@@ -215,6 +205,11 @@ export class Coordinator {
         throw error;
       }
     });
+  }
+
+  /** A provider keeps its hold only a little longer than the promise, so a late COMMIT could split the composite. */
+  private duePromise(join: Join): string | undefined {
+    return this.ports.clock.now() > (this.dueTimes.get(join) ?? Infinity) ? 'PROMISE_DUE' : undefined;
   }
 
   /** A sink that obeys another log would not see this COMMIT, and would release while the others post. */
@@ -388,7 +383,7 @@ export class Coordinator {
 
   /** Repeats other work until it succeeds. It belongs to no composite, so it raises no alert. */
   async retry<T>(work: () => Promise<T>): Promise<T> {
-    for (; ; await this.waits.pauseBeforeRepeat(undefined)) {
+    for (; ; await this.waits.pause(FIRST_PAUSE_MS)) {
       try {
         return await work();
       } catch (error) {

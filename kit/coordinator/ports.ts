@@ -81,7 +81,7 @@ export interface Ports {
   /** The writer's name in the log. */
   readonly name: string;
   readonly log: DecisionLog;
-  /** `sink.*` at the sink `params.sinkId`, and `ped.*`. It rejects on every error. */
+  /** `sink.*` at the sink `params.sinkId`, and `ped.*`. It rejects on every error, and after a timeout. */
   call(method: string, params: Members): Promise<Answer>;
   /** If it throws, or returns a promise that rejects, it is called again later. */
   alert(params: Alert): void;

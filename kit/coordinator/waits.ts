@@ -3,14 +3,12 @@
  * for it a minute after its votes were in, an operator is told.
  */
 import { ERROR_CODES } from '../contract/errors.ts';
+import { backoffMs, FIRST_PAUSE_MS, Pacing } from './pacing.ts';
 import type { Child, Join, Ports } from './ports.ts';
 
-const RETRY_MS = 1_000;
 const ALERT_AFTER_MS = 60_000;
 /** A call about a composite that is overdue already gets so long, as after a restart. */
 const RESPITE_MS = 5_000;
-/** Between two repeats at one party, so that it gets at most 100 a second however many composites wait for it. */
-const SPACING_MS = 10;
 
 /** By what is waited for: the code of its alert. Votes have none, since they end at the deadline. */
 const ALERTS = {
@@ -34,12 +32,12 @@ export class Waits {
   private readonly ports: Ports;
   private readonly alert: Alerting;
   private readonly open = new Map<Join, Set<Wait>>();
-  /** By sink, or by none for log and PED: the end of the last pause between two repeats. */
-  private readonly spacing = new Map<string | undefined, Promise<void>>();
+  private readonly pacing: Pacing;
 
   constructor(ports: Ports, alert: Alerting) {
     this.ports = ports;
     this.alert = alert;
+    this.pacing = new Pacing(ports.clock);
   }
 
   of(join: Join): readonly Wait[] {
@@ -60,9 +58,10 @@ export class Waits {
     const waits = this.open.get(join) ?? new Set<Wait>();
     this.open.set(join, waits.add(wait));
     try {
-      for (; ; await this.pauseBeforeRepeat(child)) {
+      for (let failures = 0; ; failures++) {
+        if (failures > 0) await this.pause(this.pauseAfter(failures, wait));
         try {
-          return await work();
+          return await this.pacing.attempt(child?.sinkId, failures > 0, work);
         } catch (error) {
           lastError = String(Object(error).message ?? error);
           this.ports.warn?.(error, {
@@ -80,6 +79,13 @@ export class Waits {
     }
   }
 
+  /** No pause reaches far past the deadline, since that may end the wait. */
+  private pauseAfter(failures: number, { join: { composite }, what, child }: Wait): number {
+    const backoff = backoffMs(`${composite.compositeId} ${what} ${child?.childId}`, failures);
+    const untilDeadline = composite.deadlineAt - this.ports.clock.now();
+    return untilDeadline > 0 ? Math.min(backoff, untilDeadline + FIRST_PAUSE_MS) : backoff;
+  }
+
   /** Neither a restart nor a clock that is set back puts the alert off. */
   private patienceFor({ since }: Join): number {
     const { clock, alertAfterMs = ALERT_AFTER_MS } = this.ports;
@@ -87,19 +93,7 @@ export class Waits {
     return Math.min(alertAfterMs, Math.max(alertAfterMs - waited, RESPITE_MS));
   }
 
-  async pauseBeforeRepeat(child: Child | undefined): Promise<void> {
-    await this.pause(RETRY_MS);
-    /** A clock that has only `until` may move in steps, each of which would let just one repeat through. */
-    if (this.ports.clock.pause === undefined) return;
-    const turn = this.spacing.get(child?.sinkId) ?? Promise.resolve();
-    this.spacing.set(
-      child?.sinkId,
-      turn.then(() => this.pause(SPACING_MS)),
-    );
-    await turn;
-  }
-
-  private pause(ms: number, signal?: AbortSignal): Promise<void> {
+  pause(ms: number, signal?: AbortSignal): Promise<void> {
     const { clock } = this.ports;
     return clock.pause?.(ms, signal) ?? (signal ? this.pauseInSteps(ms, signal) : clock.until(clock.now() + ms));
   }
@@ -109,7 +103,7 @@ export class Waits {
     const { clock } = this.ports;
     const began = clock.now();
     for (let waited = 0; waited < ms && !signal.aborted; ) {
-      waited = Math.min(ms, 2 * waited + RETRY_MS);
+      waited = Math.min(ms, 2 * waited + FIRST_PAUSE_MS);
       await clock.until(began + waited);
     }
   }

@@ -18,12 +18,12 @@ export function originalOf({ handle, childId }: Presented): Child | undefined {
 
 export class Compensations extends Part<Ports & { readonly effects: Effects }> {
   async receive(message: Presented): Promise<Answer> {
-    const { journal, handles, effects } = this.sink;
+    const { journal, effects } = this.sink;
     const [original, known] = [originalOf(message), journal.get(message)];
     if (original === undefined) return rejected('EF-040');
-    /** Once it has begun, neither expiry nor another staged act can take the reversal back. */
-    if (known !== undefined && !(known.handleId === handleIdOf(message) && handles.isGenuine(message)))
-      return rejected('EF-040');
+    /** Once it has begun, it is known by its handle's id, so no expiry, staged act or retired key can deny it. */
+    const isAnother = known?.handleId !== handleIdOf(message) || known.parent !== original.compositeId;
+    if (known !== undefined && isAnother) return rejected('EF-040');
     return journal.using(original, async () => {
       if (known === undefined) return this.begin(message, original);
       if (isPosting(known)) await effects.post(known);

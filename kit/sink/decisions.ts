@@ -7,6 +7,9 @@ import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 import type { Reservations } from './reservations.ts';
 
+/** The code of the alert about a commit that the log knows nothing of. */
+export const ANOTHER_LOG = 'ANOTHER_LOG';
+
 export class Decisions extends Part<Ports & { readonly effects: Effects; readonly reservations: Reservations }> {
   /** The reservation timer, or the retry of a child in HOLD (CEF-HLD-06). */
   async timerFires(entry: Entry): Promise<void> {
@@ -19,6 +22,7 @@ export class Decisions extends Part<Ports & { readonly effects: Effects; readonl
   }
 
   async obey(entry: Entry, heard: Heard): Promise<void> {
+    if (heard === 'COMMIT') this.sink.unsettled.withdraw(entry, ANOTHER_LOG);
     if (heard === 'COMMIT') await this.sink.effects.post(entry);
     else if (heard === 'ABORT') await this.release(entry);
     else if (heard === 'unreachable') await this.hold(entry);

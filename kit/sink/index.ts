@@ -45,7 +45,7 @@ function inTime<T>(answer: T | Promise<T>, timeoutMs: number): Promise<T> {
 function outsideOf(options: OwnOptions, log: Callee, alert: Outside['alert']): Outside {
   const { sinkId, hooks, journal, warn = () => {}, graceMs = GRACE_MS, timeoutMs = TIMEOUT_MS } = options;
   return {
-    ...{ name: 'composite-finality kit', sinkId, hooks, store: journal, graceMs, alert, warn },
+    ...{ name: 'composite-finality kit', sinkId, hooks, store: journal, graceMs, timeoutMs, alert, warn },
     alertAfterMs: options.alertAfterMs ?? ALERT_AFTER_MS,
     askLog: (method, params) => log.call(method, params),
     inTime: (answer) => inTime(answer, timeoutMs),
@@ -82,6 +82,7 @@ export async function createSink(options: SinkOptions): Promise<Sink> {
     made.clock.source = options.clock ?? MACHINE_CLOCK;
     return made;
   });
+  if (kit.canReserve) void kit.claim.begin();
   void kit.resume();
   return { handle: (method, params) => kit.handle(method, params), failed: kit.failed, close: () => kit.close() };
 }

@@ -54,6 +54,8 @@ interface About {
   readonly sinkId: string;
   /** Absent in a journal of a release that kept none. */
   readonly hasClaims?: true;
+  /** The identity of the log in which this journal has claimed its sink's id, or has begun to. */
+  readonly claimedLog?: string | undefined;
 }
 
 const FORMAT = { format: 'composite-finality/sink-journal', version: 1 } as const;
@@ -110,6 +112,14 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
       this.about.set('journal', { ...about, hasClaims: true });
     }
     for (const owed of this.owed.values()) this.noteOwed(owed);
+  }
+
+  get claimedLog(): string | undefined {
+    return this.about.get('journal')?.claimedLog;
+  }
+
+  set claimedLog(claimedLog: string | undefined) {
+    this.about.set('journal', { ...(this.about.get('journal') as About), claimedLog });
   }
 
   /** Runs `work` with all that is known about the subject, and about the promise that its child has. */

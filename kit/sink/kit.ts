@@ -10,6 +10,7 @@ import { Decisions } from './decisions.ts';
 import { Effects, type ProviderEvent } from './effects.ts';
 import { Handles, handleIdOf, type Presented } from './handles.ts';
 import { type Child, type Entry, Journal } from './journal.ts';
+import { JournalClaim } from './journal-claim.ts';
 import { LogClient } from './log-client.ts';
 import { Losses } from './losses.ts';
 import { Messages } from './messages.ts';
@@ -50,6 +51,7 @@ export class Kit implements Sink {
   readonly handles: Handles = new Handles(this);
   readonly log: LogClient = new LogClient(this);
   readonly losses: Losses = new Losses(this);
+  readonly claim: JournalClaim = new JournalClaim(this);
   readonly provider: Provider = new Provider(this);
   readonly clock: Clock = new Clock();
   readonly reminders: Reminders = new Reminders(this);
@@ -144,10 +146,12 @@ export class Kit implements Sink {
       case 'sink.prepare':
         return this.inTurn(method, params, () => (canReserve ? prepare.receive(params) : mitigation.prepare(params)));
       case 'sink.commit':
-        return this.inTurn(method, params, () => (canReserve ? messages.receive(params) : mitigation.commit(params)));
+        return this.inTurn(method, params, () =>
+          canReserve ? messages.receive(params, 'COMMIT') : mitigation.commit(params),
+        );
       case 'sink.abort':
         return this.inTurn(method, params, async () =>
-          canReserve ? messages.receive(params) : messages.answer(params),
+          canReserve ? messages.receive(params, 'ABORT') : messages.answer(params),
         );
       case 'sink.compensate':
         if (!this.canReverse) throw noMethod(method);

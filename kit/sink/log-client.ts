@@ -1,5 +1,7 @@
 /** The sink's view of the decision log. An answer that cannot be trusted counts as no answer (CEF-TIM-07). */
-import { type Register, valueIn } from '../contract/decision-log.ts';
+import { type Held, type Register, valueIn } from '../contract/decision-log.ts';
+import { ERROR_CODES } from '../contract/errors.ts';
+import { Slots } from '../slots.ts';
 import { type Journal, registerKey } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
@@ -13,7 +15,12 @@ export interface LogAnswer {
   readonly registerId: unknown;
 }
 
+/** Each due promise asks the log, so after a pause thousands may do so at once. */
+export const MOST_OPEN_CALLS = 64;
+
 export class LogClient extends Part<{ readonly outside: Outside; readonly journal: Journal }> {
+  private readonly slots = new Slots(MOST_OPEN_CALLS);
+  private answers = 0;
   /** Whether the last call has brought no answer that could be used. */
   hasFailed = false;
 
@@ -27,6 +34,25 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
     const { compositeId, compositeDigest } = register;
     const params = { compositeId, compositeDigest, value: 'ABORT', writer: this.sink.outside.sinkId };
     return this.noted(this.valueAfterCas(register, await this.ask('log.cas', params)));
+  }
+
+  /** Reads a register of no composite, whose log need not stay the same. Undefined if no answer can be used. */
+  async readAnyRegister(register: Register): Promise<{ value: Held['value']; registerId: string } | undefined> {
+    const answer = await this.ask('log.read', register);
+    if (answer instanceof Error || typeof answer.registerId !== 'string') return undefined;
+    const value = valueIn(answer);
+    return value && { value, registerId: answer.registerId };
+  }
+
+  /** Writes ABORT to such a register. Undefined if the outcome is unknown. */
+  async abortAnyRegister(register: Register): Promise<'won' | 'refused' | undefined> {
+    const params = { ...register, value: 'ABORT', writer: this.sink.outside.sinkId };
+    const answer = await this.ask('log.cas', params);
+    const { outcome, code } = Object(answer);
+    if (outcome === 'won') return 'won';
+    if (outcome !== 'refused' && code !== ERROR_CODES.refusedWithoutValue) return undefined;
+    /** A refusal that leaves the register EMPTY says nothing about another writer. */
+    return (await this.readAnyRegister(register))?.value === 'ABORT' ? 'refused' : undefined;
   }
 
   private noted(heard: Heard): Heard {
@@ -75,11 +101,19 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
   /** An error is returned, not thrown: it is one of the normal answers. */
   private async ask(method: string, params: Register): Promise<LogAnswer | Error> {
     const { outside } = this.sink;
+    if (!this.slots.tryTake() && !(await this.slots.wait())) return new Error('the log is silent');
+    const answersBefore = this.answers;
     try {
-      return Object(await outside.inTime(outside.askLog(method, params)));
+      const answer = Object(await outside.inTime(outside.askLog(method, params)));
+      this.answers++;
+      return answer;
     } catch (error) {
+      /** If the log has answered nobody meanwhile, those who wait would only learn the same, and much later. */
+      if (this.answers === answersBefore) this.slots.turnAwayWaiting();
       outside.warn(`${method} failed`, error, { compositeId: params.compositeId });
       return error instanceof Error ? error : new Error(String(error));
+    } finally {
+      this.slots.free();
     }
   }
 }

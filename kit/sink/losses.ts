@@ -18,6 +18,13 @@ const isCompensation = (child: Presented | Entry): boolean =>
   'handle' in child && Object(child.handle).parent !== undefined;
 const inDoubt = () => notNow(JOURNAL_LOSS, 'the journal may have lost this child; an operator must settle it', false);
 
+function remember(latest: Set<string>, child: Child): void {
+  latest.add(childKey(child));
+  if (latest.size <= MOST_REMEMBERED) return;
+  const [oldest = ''] = latest;
+  latest.delete(oldest);
+}
+
 export class Losses extends Part<{
   readonly outside: Outside;
   readonly clock: Clock;
@@ -34,6 +41,9 @@ export class Losses extends Part<{
    */
   private readonly seenWithoutEffect = new Set<string>();
 
+  /** The latest children whose reservation the provider has refused in this life. */
+  private readonly refused = new Set<string>();
+
   get areSuspected(): boolean {
     return this.sink.outside.store.signOfLoss !== undefined;
   }
@@ -44,11 +54,16 @@ export class Losses extends Part<{
   }
 
   noteNoEffect(child: Child): void {
-    if (!this.areSuspected) return;
-    const seen = this.seenWithoutEffect.add(childKey(child));
-    if (seen.size <= MOST_REMEMBERED) return;
-    const [oldest = ''] = seen;
-    seen.delete(oldest);
+    if (this.areSuspected) remember(this.seenWithoutEffect, child);
+  }
+
+  noteRefused(child: Child): void {
+    if (this.areSuspected) remember(this.refused, child);
+  }
+
+  /** Whether the journal's silence about a child leaves it open that a reservation was made. */
+  mayHaveLostPromiseOf(child: Child): boolean {
+    return this.areSuspected && !this.refused.has(childKey(child));
   }
 
   mayHaveLostReversalOf(effect: Child): boolean {

@@ -33,7 +33,7 @@ export interface SinkClock {
   at(time: number, fire: () => void): () => void;
 }
 
-/** An operator must look at a composite: `reasonCode` is EF-048 (HOLD), UNPOSTED, UNRELEASED, CANNOT_POST or JOURNAL_LOSS. */
+/** An operator must look at a composite, or at the journal. docs/sidecar.md lists each `reasonCode`. */
 export interface Alert {
   /** Empty if it is about the whole journal. */
   readonly compositeId: string;
@@ -88,6 +88,8 @@ export interface Outside
   askLog(method: string, params: object): Promise<unknown>;
   /** The log was given as an object. A journal may then know its registers without their identity. */
   readonly isLogAnObject?: boolean;
+  /** After so long, `inTime` rejects. It is absent on the harness's clock. */
+  readonly timeoutMs?: number;
   /** Rejects if the answer takes too long. */
   inTime<T>(answer: T | Promise<T>): T | Promise<T>;
   close(): Promise<void>;

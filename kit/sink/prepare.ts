@@ -3,6 +3,7 @@ import type { Verification } from '../../model/names.ts';
 import { type Answer, notNow, rejected, withReceipt } from './answers.ts';
 import { handleIdOf, type Presented } from './handles.ts';
 import { type Child, type Entry, isReserved } from './journal.ts';
+import type { JournalClaim } from './journal-claim.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 import type { Told } from './provider.ts';
@@ -21,12 +22,14 @@ export function newEntry(request: PrepareRequest, act: object, reservationId: st
   return { ...bound, act, actDigest: String(Object(handle).actDigest), state: 'RESERVING', ttlMs, holdMs, ...fresh };
 }
 
-export class Prepare extends Part<Ports & { readonly reservations: Reservations; readonly restraint: Restraint }> {
-  receive(request: PrepareRequest): Promise<Answer> {
-    const { restraint } = this.sink;
-    return restraint.applies(request)
-      ? restraint.check(request).then(() => this.ruleOutLoss(request))
-      : this.ruleOutLoss(request);
+type Guards = { readonly restraint: Restraint; readonly claim: JournalClaim };
+
+export class Prepare extends Part<Ports & Guards & { readonly reservations: Reservations }> {
+  async receive(request: PrepareRequest): Promise<Answer> {
+    const { claim, restraint, journal, handles } = this.sink;
+    if (!claim.isOwn && journal.get(request) === undefined && handles.isGenuine(request)) await claim.require(request);
+    if (restraint.applies(request)) await restraint.check(request);
+    return this.ruleOutLoss(request);
   }
 
   private ruleOutLoss(request: PrepareRequest): Promise<Answer> {
@@ -133,12 +136,13 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations;
 
   /** A reservation whose answer was lost may exist, so it is released before the sink says that there is none. */
   async withoutReservation(entry: Entry, reserved: Exclude<Told<'reserve'>['outcome'], 'done'>): Promise<Answer> {
-    const { journal } = this.sink;
+    const { journal, losses } = this.sink;
     const isDefinite = reserved !== 'unknown' || (await this.undo(entry));
-    if (reserved === 'refused') journal.consume(entry.handleId);
     journal.remove(entry);
-    if (reserved === 'refused') return rejected('ACT_REFUSED');
-    throw notNow('NOT_NOW', 'the provider does not reserve now', isDefinite);
+    if (reserved !== 'refused') throw notNow('NOT_NOW', 'the provider does not reserve now', isDefinite);
+    journal.consume(entry.handleId);
+    losses.noteRefused(entry);
+    return rejected('ACT_REFUSED');
   }
 
   /** Its promise may be among the lost records, so its reservation is left to an operator. */

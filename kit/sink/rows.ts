@@ -18,8 +18,10 @@ export class Table<Value> extends Map<string, Value> {
     this.changed = changed;
   }
 
+  /** A value that is there already is not written again, so a duplicate message costs no sync. */
   override set(key: string, value: Value): this {
-    this.changed(key, value);
+    const isThere = this.has(key) && JSON.stringify(this.get(key)) === JSON.stringify(value);
+    if (!isThere) this.changed(key, value);
     return super.set(key, value);
   }
 

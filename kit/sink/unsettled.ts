@@ -28,6 +28,11 @@ export class Unsettled extends Part<{
     return this.sink.journal.unsettled.delete(childKey(child));
   }
 
+  /** The cause of such a notice has ended by itself. */
+  withdraw(child: Child, reasonCode: string): void {
+    if (this.sink.journal.unsettled.get(childKey(child))?.reasonCode === reasonCode) this.settle(child);
+  }
+
   private remindOf(notice: Notice): void {
     this.sink.reminders.set(reminderOf(notice), this.sink.clock.nextRetry(), () => notice);
   }

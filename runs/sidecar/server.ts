@@ -3,6 +3,7 @@
  * alone, and their errors are problem+json (RFC 9457, CEF-COD-08), as is every refusal before a method is reached.
  */
 import { type IncomingMessage, type RequestListener, STATUS_CODES } from 'node:http';
+import { hasCallerGone } from '../../io/caller-gone.ts';
 import { losesDigits } from '../../io/exact-json.ts';
 import { MAXIMUM_LINE } from '../../io/lines.ts';
 import { ERROR_CODES, isDefinite, type RpcError } from '../../kit/contract/errors.ts';
@@ -41,6 +42,8 @@ const problem = (status: number, detail: string, members: object = {}, headers: 
 });
 
 const ROUNDED = 'act: a number has more digits than its digest can keep (RFC 8785); write it as a text';
+/** A coordinator retries these. So one that it has given up on is dropped, and a backlog costs no work. */
+const RETRIED: readonly string[] = ['sink.prepare', 'sink.commit', 'sink.abort', 'sink.compensate'];
 const SOON = { 'retry-after': '1' };
 const HOLD = { type: 'urn:composite-finality:EF-048', title: 'DECISION_LOG_UNREACHABLE', kind: 'indefinite' };
 
@@ -134,6 +137,7 @@ export function listenerFor({ handle, isServing, canAlert, callers, report }: Se
       return refuse(request, problem(403, `the ${caller} may not call ${method}`));
     if (method === 'sink.stage' && losesDigits(UTF_8.decode(bytes), path === '/' ? ['params', 'act'] : ['act']))
       return inForm({ error: { code: ERROR_CODES.invalidParams, message: ROUNDED } });
+    if (RETRIED.includes(method) && (await hasCallerGone(request))) return problem(503, 'the caller has gone');
     return inForm(await call(method, params));
   }
 

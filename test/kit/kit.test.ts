@@ -121,7 +121,8 @@ describe('on the clock of the machine', () => {
     log.isDown = false;
     await reaches(short, 'RELEASED');
     expect(await sink.handle('sink.status', long)).toMatchObject({ state: 'PREPARED' });
-    expect([provider.held.size, [...log.decided.values()]]).toEqual([1, ['ABORT']]);
+    const decided = [short, long].map(({ compositeId }) => log.decided.get(compositeId));
+    expect([provider.held.size, decided]).toEqual([1, ['ABORT', undefined]]);
     expect(alerts).toMatchObject([{ compositeId: short.compositeId, reasonCode: 'EF-048' }]);
   });
 

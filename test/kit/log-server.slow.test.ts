@@ -6,21 +6,33 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { COMMAND } from '../command.ts';
-import { post } from './sidecars.ts';
+import { abandonDuringPause, post } from './sidecars.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-log-server-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const built = (name: string): string => join(dirname(COMMAND[0]), `${name}.js`);
 
+const requestOf = (method: string, compositeId: string, value?: string) => ({
+  id: 1,
+  method,
+  params: { compositeId, compositeDigest: 'd', value, writer: 'one' },
+});
+
 async function logServer() {
   const server = spawn(process.execPath, [built('log-server'), '--store', 'sqlite:log.db'], { cwd: folder });
   onTestFinished(() => void server.kill('SIGKILL'));
   const url = String(await once(server.stdout, 'data')).trim();
-  return async (method: string, compositeId: string, value?: string) => {
-    const params = { compositeId, compositeDigest: 'd', value, writer: 'one' };
-    return Object((await post(url, { id: 1, method, params })).body.result);
-  };
+  const call = async (...asked: Parameters<typeof requestOf>) =>
+    Object((await post(url, requestOf(...asked))).body.result);
+  return Object.assign(call, { url, signal: (name: NodeJS.Signals) => void server.kill(name) });
 }
+
+test('a write whose caller has hung up during a pause is dropped', async () => {
+  const server = await logServer();
+  await abandonDuringPause(server.signal, server.url, requestOf('log.cas', 'abandoned', 'COMMIT'));
+  expect(await server('log.cas', 'awaited', 'COMMIT')).toMatchObject({ outcome: 'won' });
+  expect(await server('log.read', 'abandoned')).toMatchObject({ value: 'EMPTY' });
+});
 
 test('two servers on one SQLite file are one log', async () => {
   const [one, two] = await Promise.all([logServer(), logServer()]);

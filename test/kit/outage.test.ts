@@ -4,6 +4,7 @@ import { formOf } from '../../kit/hooks/wire.ts';
 import type { HookCall, Hooks, Row, SinkOptions } from '../../kit/sink/index.ts';
 import { type Provider, storeOver } from './parties.ts';
 import { scene } from './scene.ts';
+import { serialParty, timingOut } from './serial-party.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['Date', 'performance', 'setTimeout', 'clearTimeout'] }));
 afterEach(() => void vi.useRealTimers());
@@ -40,6 +41,7 @@ describe('one order, whose prepare is repeated every second for a minute,', () =
     });
     const child = kit.issue();
     await kit.sink.handle('sink.stage', child);
+    await pass(0);
     for (let second = 0; second < 60; second++, await pass(1_000)) {
       trouble(kit.log, 'prepare');
       await expect(kit.sink.handle('sink.prepare', child)).rejects.toMatchObject({ data: expect.anything() });
@@ -101,6 +103,31 @@ test('300 open posts make 64 calls a second, hold up no new child, and are all p
   isAway = false;
   await pass(2_000);
   expect([...provider.effects.values()]).toEqual(Array.from({ length: 301 }, () => 1));
+});
+
+test('hooks that serve one call at a time catch up with 100 posts after a pause', async () => {
+  const party = serialParty(300);
+  const { prepared, commit, sink, provider } = await started(({ post, lookUp }) => ({
+    post: (call) => party.serve(() => post(call)),
+    lookUp: (call) => party.serve(() => lookUp(call)),
+  }));
+  const children = await Promise.all(Array.from({ length: 100 }, () => prepared()));
+  party.pauseFor(20_000);
+  for (const child of children) void commit(child);
+  await pass(180_000);
+  expect([provider.effects.size, await sink.handle('sink.list', {})]).toEqual([100, { children: [] }]);
+});
+
+test('300 promises that are due during a pause of the log have 64 calls open, and all end afterwards', async () => {
+  const [party, { calls, call }] = [serialParty(50), timingOut(10_000)];
+  const { prepared, issue, log, provider } = await started(() => ({}));
+  await Promise.all(Array.from({ length: 300 }, () => prepared(issue(1_000))));
+  const { read, write } = log;
+  log.read = (register) => call(party.serve(() => read(register)));
+  log.write = (...given) => call(party.serve(() => write(...given)));
+  party.pauseFor(30_000);
+  await pass(90_000);
+  expect([calls.most, provider.held.size]).toEqual([64, 0]);
 });
 
 test('commits that come faster than a silent provider lets them end do not put off a stop', async () => {

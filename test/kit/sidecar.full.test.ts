@@ -77,7 +77,13 @@ describe.each(Object.entries(JOURNALS))('with its journal in %s', (title, journa
       title === 'SQLite'
         ? [`sqlite3 live "VACUUM INTO 'copy'"`, 'rm -f live-wal live-shm; mv copy live']
         : [`pg_dump --clean --table live -f copy ${postgres}`, `psql -v ON_ERROR_STOP=1 -f copy ${postgres}`];
-    const [issue, live] = [ped(), await site.start(`${journal('live')} --quiet`).listening()];
+    const [issue, live] = [
+      ped(),
+      await site
+        .forgetJournal()
+        .start(`${journal('live')} --quiet`)
+        .listening(),
+    ];
     async function promised(child = issue()): Promise<IssuedChild> {
       await live.call('stage', child);
       expect((await live.call('prepare', child)).body).toMatchObject({ decision: 'PREPARED' });
@@ -102,7 +108,7 @@ describe.each(Object.entries(JOURNALS))('with its journal in %s', (title, journa
   test(`${CHILDREN} children with ${KILLS} kills: none is lost, and none takes effect twice`, LONG, async () => {
     const [dice, issue, options] = [seedrandom(seedFor(title)), ped(), `${journal('kills')} --quiet --retry 100`];
     const children = Array.from({ length: CHILDREN }, () => issue());
-    let sidecar = await site.start(options).listening();
+    let sidecar = await site.forgetJournal().start(options).listening();
     let [next, kills] = [0, 0];
     let restarted: Promise<unknown> = Promise.resolve();
     /** Repeats a call until it is answered, as a coordinator does. */

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { KEYS, ped } from './parties.ts';
-import { post, type Running, Site, TOKENS } from './sidecars.ts';
+import { abandonDuringPause, post, type Running, Site, TOKENS } from './sidecars.ts';
 
 const site = new Site();
 const issue = ped();
@@ -53,6 +53,14 @@ test("outside a test it has none of the harness's methods, and initialize change
   const { body } = await rpc('initialize', { now: 2 ** 50, keys: [], log: {} });
   expect(Object(body.result).capabilities).not.toHaveProperty('virtualClock');
   await prepared();
+});
+
+test('a prepare whose caller has hung up during a pause is dropped, and one that still waits is served', async () => {
+  const [abandoned, awaited] = [issue(), issue()];
+  for (const child of [abandoned, awaited]) await sidecar.call('stage', child);
+  await abandonDuringPause((name) => sidecar.signal(name), `${sidecar.url}/sink/prepare`, abandoned);
+  expect((await sidecar.call('prepare', awaited)).body).toMatchObject({ decision: 'PREPARED' });
+  expect((await sidecar.call('status', abandoned)).body).toEqual({ state: 'NEVER_PREPARED' });
 });
 
 test('in plain HTTP, HOLD and errors are problems', async () => {
@@ -115,7 +123,7 @@ test.each([
 });
 
 test('a promise that follows a backup by sqlite3 outlives SIGKILL, and the backup has the promise before it', async () => {
-  sidecar = await site.start('--journal sqlite:live.sqlite').listening();
+  sidecar = await site.forgetJournal().start('--journal sqlite:live.sqlite').listening();
   const before = await prepared();
   execFileSync('sqlite3', ['live.sqlite', '.backup copy.sqlite'], { cwd: site.folder });
   const after = await prepared();

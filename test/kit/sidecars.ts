@@ -2,13 +2,14 @@
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { Agent, createServer, type IncomingMessage, request, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { Process } from '../../io/launch/process.ts';
 import { shellWord } from '../../io/launch/shell.ts';
+import { claimRegisterOf } from '../../kit/sink/journal-claim.ts';
 import { COMMAND } from '../command.ts';
 import { KEYS, MemoryLog, Provider, SINK_ID } from './parties.ts';
 
@@ -33,6 +34,22 @@ export async function post(url: string, body: object | string, token?: string): 
   });
   const type = response.headers['content-type'];
   return { status: response.statusCode, type, body: JSON.parse(await text(response)) };
+}
+
+/** Stops a server, sends it a whole request, hangs up, and lets the server go on. */
+export async function abandonDuringPause(
+  signal: (name: NodeJS.Signals) => void,
+  url: string,
+  body: object,
+): Promise<void> {
+  const { port, pathname } = new URL(url);
+  const json = JSON.stringify(body);
+  const headers = `host: 127.0.0.1\r\nauthorization: Bearer ${TOKENS.coordinator}\r\ncontent-length: ${Buffer.byteLength(json)}`;
+  signal('SIGSTOP');
+  const socket = connect(Number(port), '127.0.0.1').end(`POST ${pathname} HTTP/1.1\r\n${headers}\r\n\r\n${json}`);
+  await once(socket, 'finish');
+  signal('SIGCONT');
+  await once(socket.resume(), 'close');
 }
 
 export class Running extends Process {
@@ -86,6 +103,12 @@ export class Site {
     const running = new Running({ command, kind: 'program', cwd: this.folder });
     this.started.push(running);
     return running;
+  }
+
+  /** From now on, the log lets a new journal claim the sink's id. */
+  forgetJournal(): this {
+    this.log.decided.delete(claimRegisterOf(SINK_ID).compositeId);
+    return this;
   }
 
   async close(): Promise<void> {

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type Alert, type Answer, Coordinator, type Join, type Ports } from '../../../kit/coordinator/coordinator.ts';
 import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
-import { MemoryLog } from '../../kit/parties.ts';
+import { MemoryLog } from '../parties.ts';
 
 beforeEach(() => void vi.useFakeTimers({ now: 0, toFake: ['Date', 'setTimeout'] }));
 afterEach(() => void vi.useRealTimers());
