@@ -217,7 +217,7 @@ const RULES: readonly Rule[] = [
     offences: (source) =>
       imports(source)
         .filter((each) => /^(@?fast-check|runs\/fast-check\/|vitest)/.test(target(source, each) ?? each.from))
-        .filter(() => !/^(test|scripts\/checks|runs\/fast-check)\//.test(source.path))
+        .filter(() => !/^(test|scripts\/(checks|stryker)|runs\/fast-check)\//.test(source.path))
         .map(({ from }) => `imports ${from}`),
     offenders: [
       file('index.ts', `export * from './runs/fast-check/index.ts';`),
