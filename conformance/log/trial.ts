@@ -36,7 +36,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   private ticks = 0;
   private isTroubled = false;
   private isServerDown = false;
-  /** It was waited for in vain, which takes a minute, and is not done twice. */
+  /** It has not come back, and is not waited for again. */
   private isGivenUp = false;
 
   constructor(options: TrialOptions) {
@@ -174,7 +174,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     try {
       return await work();
     } finally {
-      await this.answersAgain();
+      if (!this.isGivenUp) await this.answersAgain();
       this.isTroubled = false;
     }
   }
@@ -182,6 +182,18 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   /** Kills it as SIGKILL does, and starts it again. Only during trouble. */
   async crash(): Promise<void> {
     this.sayOfAll('crashed');
+    try {
+      await this.restart();
+      await this.answersAgain();
+    } catch (error) {
+      this.isGivenUp = true;
+      throw error;
+    }
+    this.isServerDown = false;
+    this.sayOfAll('restarted');
+  }
+
+  private async restart(): Promise<void> {
     if (this.server === undefined) {
       this.incarnations.pullPlug();
       await this.incarnations.dead();
@@ -191,10 +203,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
       await this.server.kill();
       await this.options.power?.afterKill(this.server.dataDir);
       await this.server.start();
-      this.isServerDown = false;
     }
-    await this.answersAgain();
-    this.sayOfAll('restarted');
   }
 
   private sayOfAll(type: 'crashed' | 'restarted'): void {
@@ -206,9 +215,11 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   private async answersAgain(): Promise<void> {
     const until = preciseTime() + RECOVERY_MS;
     const register = this.register();
-    for (; !this.isGivenUp && preciseTime() < until; await sleep(LOOK_MS))
+    for (; preciseTime() < until; await sleep(LOOK_MS)) {
       if ((await this.ask('log.read', register)).heard?.kind === 'answered') return;
-    this.isGivenUp = true;
+      await this.server?.mustBeRunning();
+      this.incarnations.mustBeRunning();
+    }
     throw new CouldNotRun('target', `it does not answer ${RECOVERY_MS / 1000} s after it was started again`);
   }
 

@@ -42,14 +42,14 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
   }
 
   async play(stimuli: readonly Stimulus[]): Promise<void> {
-    for (const stimulus of stimuli) {
-      await this.take(stimulus);
+    for (const [index, stimulus] of stimuli.entries()) {
+      await this.take(stimulus, stimuli[index + 1]?.kind === 'restart');
       if (this.failures.length > 0) return;
     }
     for (const clause of [...Object.keys(PARTY_RULES), 'CONTRACT-ANSWERS']) this.check({ clause, ok: true, saw: '' });
   }
 
-  async take(stimulus: Stimulus): Promise<void> {
+  async take(stimulus: Stimulus, isLastBeforeCrash = false): Promise<void> {
     const { comparison } = this;
     const request = comparison.requestFor(stimulus);
     if (request === undefined) {
@@ -57,7 +57,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
       throw new NotJudged(`the model no longer allows step ${this.steps.length + 1}: ${subject} ${happened}`);
     }
     if (stimulus.kind === 'restart' && this.cannotCrash !== null) throw new NotJudged(this.cannotCrash);
-    const response = await this.responseTo(request, stimulus);
+    const response = await this.responseTo(request, stimulus, isLastBeforeCrash);
     if (typeof response === 'string') {
       /** A program that cannot even start as a party cannot be used, which is no verdict on its behaviour. */
       if (stimulus.kind === 'start') throw new CouldNotRun('target', response);
@@ -71,11 +71,19 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
   }
 
   /** The response, or why there is none. A malformed one is the adapter's fault, and ends the test without a verdict. */
-  private async responseTo({ method, params }: Request, stimulus: Stimulus): Promise<Response | string> {
+  private async responseTo(
+    { method, params }: Request,
+    stimulus: Stimulus,
+    isLastBeforeCrash: boolean,
+  ): Promise<Response | string> {
     try {
       const whyDown = stimulus.kind === 'restart' ? await this.restarted() : undefined;
       if (whyDown !== undefined) return whyDown;
-      const answer = await this.incarnations.ask(method, params);
+      let hasResponded = false;
+      if (isLastBeforeCrash) this.options.power?.cutAfterResponse(this.dataDir, () => hasResponded);
+      const answer = await this.incarnations.ask(method, params, () => {
+        hasResponded = true;
+      });
       if (answer.kind === 'crashed') throw new NotJudged('the test was ended');
       return answer.kind === 'answered'
         ? answer.result

@@ -7,6 +7,9 @@ import type { CaseResult } from '../../properties/results/result.ts';
 export const WITHOUT_POWER_LOSS =
   'a crash is the death of the process: what a missing fsync loses at a power cut is not seen without --power-loss';
 
+const SAME_BOOT =
+  'a new boot_id after a cut, since this system allows no mount namespace: a store that asks for it, as LMDB does, may fail wrongly';
+
 export const POWER_CASE = 'power-loss';
 const MAX_PATHS = 3;
 
@@ -21,6 +24,8 @@ export const totalsSchema = z.strictObject({
   syncedOutside: paths,
   /** New names that were taken to be durable without a sync of their folder. */
   impliedNames: paths,
+  /** Absent in the journal of an earlier release. */
+  keptBootId: z.boolean().default(false),
   /** Why power cuts could not be made, or could not be trusted. */
   whyNot: z.string().nullable(),
 });
@@ -35,6 +40,7 @@ const NOTHING: Totals = {
   writtenOutside: [],
   syncedOutside: [],
   impliedNames: [],
+  keptBootId: false,
   whyNot: null,
 };
 
@@ -50,6 +56,7 @@ function sum(a: Totals, b: Totals): Totals {
     writtenOutside: fewOf(a.writtenOutside, b.writtenOutside),
     syncedOutside: fewOf(a.syncedOutside, b.syncedOutside),
     impliedNames: fewOf(a.impliedNames, b.impliedNames),
+    keptBootId: a.keptBootId || b.keptBootId,
     whyNot: a.whyNot ?? b.whyNot,
   };
 }
@@ -63,7 +70,7 @@ export class PowerCoverage {
     this.note({ whyNot });
   }
 
-  noteDisk({ isUsed, syncs, outside, impliedName, syncedByQuery, doubt }: DiskUse): void {
+  noteDisk({ isUsed, syncs, outside, impliedName, syncedByQuery, keptBootId, doubt }: DiskUse): void {
     const masked =
       syncedByQuery === undefined
         ? null
@@ -71,6 +78,7 @@ export class PowerCoverage {
     this.note({
       isUsed,
       hasSynced: syncs > 0,
+      keptBootId,
       writtenOutside: fewOf([...outside.keys()]),
       syncedOutside: fewOf([...outside].flatMap(([path, isSynced]) => (isSynced ? [path] : []))),
       impliedNames: impliedName === undefined ? [] : [impliedName],
@@ -128,15 +136,16 @@ export class PowerCoverage {
 
   /** In place of `WITHOUT_POWER_LOSS`. */
   get limitations(): readonly string[] {
-    const { cuts, cutsAtSyncs, writtenOutside, syncedOutside, impliedNames } = this.totals;
+    const { cuts, cutsAtSyncs, writtenOutside, syncedOutside, impliedNames, keptBootId } = this.totals;
     if (this.whyUntested !== null)
       return ['what a missing fsync loses at a power cut: --power-loss has tested nothing'];
     const elsewhere = fewOf(syncedOutside, writtenOutside);
     const outside = elsewhere.length === 0 ? '' : `, such as ${elsewhere.join(', ')}`;
     const implied = `a file system that loses a new name unless its folder is synced: ${impliedNames.join(', ')} had no such sync`;
     return [
-      `of a power cut (${cuts} were made, ${cutsAtSyncs} at a sync): a disk that ignores syncs, and state outside the data folder${outside}`,
+      `of a power cut (${cuts} ${cuts === 1 ? 'was' : 'were'} made, ${cutsAtSyncs} at a sync): a disk that ignores syncs, and state outside the data folder${outside}`,
       ...(impliedNames.length === 0 ? [] : [implied]),
+      ...(keptBootId ? [SAME_BOOT] : []),
     ];
   }
 

@@ -103,6 +103,12 @@ export class PowerSupply {
     });
   }
 
+  /** The target will be killed once it has responded. A sync that follows its response is held, so that the cut comes first. */
+  cutAfterResponse(folder: string, hasResponded: () => boolean): void {
+    const disk = this.diskAt(folder);
+    if (disk !== undefined) disk.isCutDue = hasResponded;
+  }
+
   /** The target was killed. This ends what is left of it, and rolls its folder back. */
   async afterKill(folder: string): Promise<void> {
     const disk = this.diskAt(folder);
@@ -112,8 +118,12 @@ export class PowerSupply {
     const isTorn = chosen === 'power-cut-tears' || due?.fault.isTorn === true;
     const seed = due?.seed ?? this.seed;
     this.due = undefined;
+    /** A sync that is still waiting for its answer must not get one. */
+    const killed = disk.kill();
+    disk.isCutDue = undefined;
     disk.atSync = (point) => this.faultAt(point);
-    if (chosen === 'power-stays-on' || (control !== undefined && control.spared === undefined)) return disk.kill();
+    await killed;
+    if (chosen === 'power-stays-on' || (control !== undefined && control.spared === undefined)) return;
     const losses = await disk.cut({ ...(isTorn && { seed }), ...control });
     this.cuts.push({ losses, isTorn, isAtSync: due !== undefined, lastCommitment });
     this.lastCommitment = undefined;

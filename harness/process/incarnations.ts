@@ -221,6 +221,12 @@ export class Incarnations<M extends Methods> {
     return [this.server, this.surroundings.server].filter((server) => server !== undefined);
   }
 
+  /** Throws if its wire has closed although it was not killed, as when its process has exited. */
+  mustBeRunning(): void {
+    const why = this.peer?.whyClosed;
+    if (!this.isDown && why !== undefined) throw new Unanswered(`it has ended: ${why}${this.lastWords()}`);
+  }
+
   /** Resolves once nothing of it runs any more. */
   dead(): Promise<void> {
     return this.killing;

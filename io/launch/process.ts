@@ -15,6 +15,8 @@ export interface Launch {
    * server behind when it exits with 0, and does not keep the harness from ending.
    */
   readonly kind: 'program' | 'peer' | 'script';
+  /** A script whose output is kept after all. What it leaves behind must end before the harness does. */
+  readonly keepsOutput?: boolean;
   /** Its stdout is an answer, so all of it is kept, up to `MAX_OUTPUT` characters. */
   readonly answers?: boolean;
   readonly cwd?: string;
@@ -75,9 +77,9 @@ export class Process {
     const entering = cwd === undefined ? '' : `cd ${shellWord(cwd)} || exit 126; `;
     const script = `${tagging(tag)}${entering}${kind === 'script' ? command : asOneProcess(command)}`;
     const supervision = dataDir === undefined || launch.isObserver === true ? undefined : SUPERVISIONS.get(dataDir);
-    const supervisor = supervision === undefined ? [] : [supervision.program];
+    const supervisor = supervision === undefined ? [] : [supervision.program, ...supervision.options()];
     const [program = '', ...args] = [...prefix, ...supervisor, '/bin/sh', '-c', script];
-    const stream = kind === 'script' ? 'ignore' : 'pipe';
+    const stream = kind === 'script' && launch.keepsOutput !== true ? 'ignore' : 'pipe';
     supervision?.beforeStart();
     const child = spawn(program, args, {
       detached: true,
@@ -89,11 +91,11 @@ export class Process {
     this.child = child;
     /** A process that could not be started has no streams. */
     if (child.stdio?.[3]) supervision?.attach(child.stdio[3] as Socket, launch.isQuery === true);
-    if (kind === 'script') child.unref();
+    if (kind === 'script') this.detach();
     /** Writing to a process that has ended fails; its end is reported by `exited`. */
     child.stdin?.on('error', () => {});
     this.keep('stderr');
-    if (kind === 'program') this.keep('stdout');
+    if (kind !== 'peer') this.keep('stdout');
     /** The supervisor's socket stays open as long as a daemon lives, so the child's own `close` would come too late. */
     const outputs = [child.stdout, child.stderr].flatMap((each) => each ?? []);
     this.closed = Promise.all(outputs.map((each) => new Promise((resolve) => each.once('close', resolve))));
@@ -111,6 +113,12 @@ export class Process {
   async ready(isServing: () => Promise<boolean>, withinMs: number): Promise<boolean> {
     const hasEnded = () => this.exit !== undefined && (this.launch.kind !== 'script' || this.exit.code !== 0);
     return (await waitUntil(async () => hasEnded() || (await isServing()), withinMs)) && !hasEnded();
+  }
+
+  /** Resolves with the last line that it has printed, once it has ended. Errors usually go to stderr. */
+  async lastLine(): Promise<string | undefined> {
+    await within(this.closed, CLOSING_MS);
+    return (this.output.stderr.trim() || this.output.stdout.trim()).split('\n').at(-1) || undefined;
   }
 
   /** Sends a signal to its group. */
@@ -141,9 +149,19 @@ export class Process {
     return this.kill();
   }
 
+  /** A script reads no input, and does not keep the harness from ending. */
+  private detach(): void {
+    const { child } = this;
+    child.unref();
+    child.stdin?.end();
+    for (const pipe of [child.stdout, child.stderr]) (pipe as Socket | null)?.unref();
+  }
+
   private async killGroup(): Promise<void> {
     this.signal('SIGKILL');
     await within(this.exited, DYING_MS);
+    /** A script's daemon may hold its pipes, and lives on all the same. */
+    if (this.launch.kind === 'script') return;
     if ((await within(this.closed, CLOSING_MS)) === undefined) {
       killFound(() => this.tree());
       /** All that the dead have written is in the pipes, and is read in this wait, whoever still holds them open. */

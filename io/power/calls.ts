@@ -34,6 +34,8 @@ export type Call = { readonly thread: number } & (
   /** `syncfs` syncs only the file system of one inode. */
   | { readonly kind: 'sync-all'; readonly inode: InodeId | undefined }
   | { readonly kind: 'refused' | 'hidden' | 'foreign' }
+  /** This is no call: the command begins with the boot id from before the cut. */
+  | { readonly kind: 'same-boot' }
 );
 
 const fromHex = (hex = ''): string => Buffer.from(hex, 'hex').toString('latin1');
@@ -66,6 +68,7 @@ export function callIn(line: string): Call {
     case 'refused':
     case 'hidden':
     case 'foreign':
+    case 'same-boot':
       return { kind, thread };
     default:
       throw new RangeError(`the supervisor sent an unknown line: ${line}`);

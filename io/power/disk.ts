@@ -1,10 +1,13 @@
 /** A data folder on a machine whose power can be cut. */
-import { readdirSync, realpathSync } from 'node:fs';
+import { readdirSync, realpathSync, rmSync } from 'node:fs';
 import type { Socket } from 'node:net';
+import { join } from 'node:path';
 import { within } from '../clock.ts';
 import { SUPERVISIONS, type Supervision } from '../launch/supervision.ts';
 import { pidsFrom } from '../launch/tree.ts';
 import { Lines } from '../lines.ts';
+import { mountPointIn } from '../mounts.ts';
+import { bootIdFile } from './boot-id.ts';
 import { type Call, callIn } from './calls.ts';
 import { pathsIn } from './durable-names.ts';
 import { readable } from './inodes.ts';
@@ -28,6 +31,8 @@ export interface DiskUse {
   syncs: number;
   /** A process has asked for io_uring or Linux AIO, and was told that the kernel has none. */
   wasRefusedQueues: boolean;
+  /** After a cut, the system has not let a process have a new boot id. */
+  keptBootId: boolean;
   /** The files outside the folder that were written to, and whether they were synced too. */
   readonly outside: Map<string, boolean>;
   /** A new name whose folder was not synced by the end of a case. At a cut, that sync may have been about to come. */
@@ -57,6 +62,7 @@ export class Disk implements Supervision {
     isUsed: false,
     syncs: 0,
     wasRefusedQueues: false,
+    keptBootId: false,
     outside: new Map(),
     impliedName: undefined,
     syncedByQuery: undefined,
@@ -67,6 +73,12 @@ export class Disk implements Supervision {
    * `kill` must follow.
    */
   atSync: ((point: SyncPoint) => 'before' | 'after' | undefined) | undefined;
+  /**
+   * While this is set, each sync first waits until the harness has read what the target said before it. If a cut is due
+   * by then, the sync is held, and `cut` or `kill` must follow.
+   */
+  isCutDue: (() => boolean) | undefined;
+  private cuts = 0;
   private watched: WatchedFolder | undefined;
   /** One for each supervisor that runs, with its end. */
   private readonly supervisors = new Map<Socket, Promise<true>>();
@@ -97,6 +109,10 @@ export class Disk implements Supervision {
     return this.watched !== undefined;
   }
 
+  options(): readonly string[] {
+    return this.cuts === 0 ? [] : ['--boot-id', bootIdFile(this.program, this.cuts)];
+  }
+
   beforeStart(): void {
     this.orDoubt(() => {
       this.watched ??= new WatchedFolder(realpathSync(this.folder));
@@ -105,8 +121,13 @@ export class Disk implements Supervision {
 
   attach(socket: Socket, isQuery = false): void {
     const queryBegan = isQuery ? this.now : undefined;
-    const line = (text: string): void => {
+    const answer = (text: string): void => {
       if (socket.writable && this.orDoubt(() => this.letsPass(callIn(text), queryBegan)) !== false) socket.write(GO_ON);
+    };
+    /** The supervisor sends no other line meanwhile. Two turns of the event loop include one look at every pipe. */
+    const line = (text: string): void => {
+      if (this.isCutDue === undefined) answer(text);
+      else setImmediate(() => setImmediate(answer, text));
     };
     const lines = new Lines({ line, bad: () => {} });
     socket.on('data', (chunk: Buffer) => lines.write(chunk));
@@ -147,6 +168,7 @@ export class Disk implements Supervision {
       );
       const remains = remainsOf(watched, plan);
       rollBack(watched, remains);
+      this.cuts++;
       return remains.losses;
     });
     return losses ?? [];
@@ -158,6 +180,14 @@ export class Disk implements Supervision {
     await this.kill();
     this.noteImpliedName();
     this.finish(() => undefined);
+  }
+
+  /** Kills every supervised process, and puts a new disk with an empty folder in this one's place. */
+  async replace(): Promise<void> {
+    await this.close();
+    if (mountPointIn(this.folder) !== undefined) throw new Error(`something is mounted in ${this.folder}`);
+    for (const name of readdirSync(this.folder)) rmSync(join(this.folder, name), { recursive: true, force: true });
+    new Disk(this.folder, this.program);
   }
 
   private noteImpliedName(): void {
@@ -190,9 +220,11 @@ export class Disk implements Supervision {
   private letsPass(call: Call, queryBegan: number | undefined): boolean {
     const { watched, use } = this;
     use.wasRefusedQueues ||= call.kind === 'refused';
+    use.keptBootId ||= call.kind === 'same-boot';
     if (watched === undefined || use.doubt !== undefined) return true;
     const synced = watched.begin(call);
     if (synced !== undefined) use.syncs++;
+    if (synced !== undefined && this.isCutDue?.() === true) return false;
     const syncsForTarget =
       call.kind === 'sync' && queryBegan !== undefined && watched.wasUnsyncedAt(queryBegan, call.inode);
     if (syncsForTarget) use.syncedByQuery ??= synced && shapeOf(readable(synced.path));

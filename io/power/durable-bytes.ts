@@ -5,6 +5,7 @@
  * appended a prefix remains. It never invents bytes, and never damages those that were synced and not written again.
  */
 import type { Range } from './calls.ts';
+import { copyDiffering, resized } from './sparse.ts';
 
 export const BLOCK = 4_096;
 
@@ -30,8 +31,8 @@ export const synced = (content: Buffer): FileState => ({
 export function withSyncedRange(file: FileState, size: number, from: Range['from'], bytes: Buffer): FileState {
   const keepsSize = size === file.durable.length && file.leastSize >= size;
   /** A log of 100 MB may get a synchronous write for each commit, so it is changed in place. */
-  const content = keepsSize ? file.durable : Buffer.concat([file.durable.subarray(0, file.leastSize)], size);
-  if (from < size) bytes.copy(content, from);
+  const content = keepsSize ? file.durable : resized(file.durable.subarray(0, file.leastSize), size);
+  if (from < size) copyDiffering(bytes, content, from);
   return synced(content);
 }
 
@@ -41,7 +42,7 @@ export function tornContent({ durable, leastSize, isExtended }: FileState, live:
   const hasNewEnd = pick(4) > 0;
   const appended = live.length - overwritten;
   const newSize = isExtended ? live.length : overwritten + pick(appended + 1);
-  const content = hasNewEnd ? Buffer.concat([durable.subarray(0, overwritten)], newSize) : Buffer.from(durable);
+  const content = hasNewEnd ? resized(durable.subarray(0, overwritten), newSize) : resized(durable, durable.length);
   const mixedUntil = hasNewEnd ? newSize : overwritten;
   for (let from = 0; from < mixedUntil; from += BLOCK) {
     const to = Math.min(from + BLOCK, mixedUntil);

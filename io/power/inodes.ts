@@ -15,11 +15,13 @@ import {
 } from 'node:fs';
 import { attempt } from '../launch/tree.ts';
 import type { InodeId } from './calls.ts';
+import { copyDiffering } from './sparse.ts';
 
 /** Node.js does not name it. Such a descriptor needs no permission, and can stand for a symbolic link. */
 const O_PATH = 0o10_000_000;
 /** The durable bytes of each file are kept in memory. */
 const MAX_FILE_BYTES = 2 ** 30;
+const READ_BUFFER = Buffer.alloc(2 ** 20);
 
 export interface Inode {
   readonly id: InodeId;
@@ -85,12 +87,14 @@ export function contentOf(file: Inode, from = 0, length = Number.POSITIVE_INFINI
   const size = sizeOf(file);
   if (size > MAX_FILE_BYTES) throw new RangeError('a file has more than 1 GiB');
   const wanted = Math.max(0, Math.min(length, size - from));
-  const content = reused?.length === wanted ? reused : Buffer.allocUnsafe(wanted);
+  const content = reused?.length === wanted ? reused : Buffer.alloc(wanted);
   const descriptor = openSync(pathTo(file), 'r');
   try {
     let filled = 0;
-    for (let count = 1; count > 0 && filled < wanted; filled += count)
-      count = readSync(descriptor, content, filled, wanted - filled, from + filled);
+    for (let count = 1; count > 0 && filled < wanted; filled += count) {
+      count = readSync(descriptor, READ_BUFFER, 0, Math.min(READ_BUFFER.length, wanted - filled), from + filled);
+      copyDiffering(READ_BUFFER.subarray(0, count), content, filled);
+    }
     return content.subarray(0, filled);
   } finally {
     closeSync(descriptor);

@@ -101,14 +101,18 @@ export function remainsOf(folder: WatchedFolder, { seed, spared }: LossPlan): Re
   }
   const left = new Map([...leftPaths].map(([id, path]) => [path, id]));
   const live = new Map(livePaths.map(([path, id]) => [readable(path), id]));
-  for (const change of lost)
-    for (const [index, path] of pathsOf(change).entries()) {
-      const isKnown = losses.some((each) => each.path === path && each.what !== 'bytes');
-      if (isKnown || left.get(path) === live.get(path)) continue;
-      const isRename = change.bindings.length > 1 && change.bindings[index]?.after !== undefined;
+  const differs = (path: string): boolean => left.get(path) !== live.get(path);
+  for (const change of lost) {
+    const paths = pathsOf(change);
+    const newNames = paths.filter((path, index) => change.bindings[index]?.after !== undefined && differs(path));
+    /** The old name of a renamed file is no loss of its own. */
+    const isRename = paths.length > 1 && newNames.length > 0;
+    for (const path of isRename ? newNames : paths.filter(differs)) {
+      if (losses.some((each) => each.path === path && each.what !== 'bytes')) continue;
       const what = !live.has(path) ? 'removal' : isRename ? 'rename' : 'creation';
       losses.push({ path, what, unsyncedBytes: 0, lostBytes: 0, since: change.at, isSqlite: isSqlite(path) });
     }
+  }
   return { tree, contents, losses };
 }
 

@@ -48,6 +48,8 @@ interface WaitingSync {
 const FEW_THREADS = 16;
 /** Files that no cut can bring back are released after so many new ones. */
 const FILES_PER_SWEEP = 256;
+const HIDDEN =
+  'a process of the target does not let its parent look at its descriptors and its memory: run it as the user of the harness, or give the harness CAP_SYS_PTRACE (in Docker, --cap-add SYS_PTRACE)';
 const DELETED = / \(deleted\)$/;
 
 /** The kernel counts a write of a thread when it has ended. Undefined if the thread is gone, or if nothing is counted. */
@@ -145,12 +147,13 @@ export class WatchedFolder {
         break;
       }
       case 'hidden':
-        this.doubt ??= 'a process of the target does not let its parent look at its descriptors and its memory';
+        this.doubt ??= HIDDEN;
         break;
       case 'foreign':
         this.doubt ??= 'a process of the target was built for another architecture, such as 32 bits';
         break;
       case 'refused':
+      case 'same-boot':
         break;
     }
   }

@@ -5,6 +5,7 @@ import { preciseTime, sleep } from '../../../io/clock.ts';
 import { CouldNotRun, NotJudged } from '../../../io/could-not-run.ts';
 import { type Exit, Process, runScript } from '../../../io/launch/process.ts';
 import { Disk } from '../../../io/power/disk.ts';
+import { excerpt } from '../../../model/excerpt.ts';
 import { type HttpCommands, KILLING_MS } from './http.ts';
 import { CannotStart, type Network, type Server } from './target.ts';
 
@@ -14,6 +15,8 @@ const GOING_MS = 10_000;
 const STANDBY_MS = 120_000;
 /** A server may refuse to start as long as something of the killed one is left. */
 const AGAIN_MS = 500;
+/** After a power cut nothing is left, so so many refusals in a row are final. */
+const MOST_REFUSALS = 3;
 
 export class CommandedServer implements Server {
   readonly cannotCrash: string | null;
@@ -28,6 +31,8 @@ export class CommandedServer implements Server {
   dataDir = '';
   private starting: Process | undefined;
   private isDown = false;
+  /** It has refused to start on what a power cut has left. */
+  private hasSpoiltData = false;
   private lastTold: 'cut' | 'heal' | 'failover' | undefined;
   private isOver = false;
   /** Commands run one after the other, so that the end of a run waits for the one that an interrupted case began. */
@@ -77,6 +82,10 @@ export class CommandedServer implements Server {
     });
   }
 
+  async mustBeRunning(): Promise<void> {
+    if (this.hasFailed && !(await this.isUp())) throw await this.refusal();
+  }
+
   /** Undoes what a case that was cut short has left: a killed server, a standby that is cut off. No command is run afterwards. */
   async restore(): Promise<void> {
     if (this.isOver) return;
@@ -100,6 +109,21 @@ export class CommandedServer implements Server {
     return this.dataDir !== '';
   }
 
+  /** A start command may exit with 0, and leave a daemon. */
+  private get hasFailed(): boolean {
+    const exit = this.starting?.exit;
+    return exit !== undefined && exit.code !== 0;
+  }
+
+  /** The error for a start command that has failed. The next start begins on a new disk, so that other cases can run. */
+  private async refusal(): Promise<CannotStart> {
+    this.hasSpoiltData = Disk.at(this.dataDir) !== undefined;
+    this.isDown ||= this.hasSpoiltData;
+    const lastLine = await this.starting?.lastLine();
+    const said = lastLine === undefined ? '' : `; its output ends with: ${excerpt(lastLine)}`;
+    return new CannotStart(`the server ${this.starting?.exit?.text}${said}`);
+  }
+
   private queued(work: () => Promise<void>): Promise<void> {
     const result = this.queue.then(() => {
       if (this.isOver) throw new CouldNotRun('limit', 'the run is over');
@@ -121,6 +145,8 @@ export class CommandedServer implements Server {
 
   private async restarted(): Promise<void> {
     if (!this.isDown) return;
+    if (this.hasSpoiltData) await Disk.at(this.dataDir)?.replace();
+    this.hasSpoiltData = false;
     this.isDown = false;
     await this.started(() => false);
   }
@@ -128,10 +154,13 @@ export class CommandedServer implements Server {
   private async started(isGivenUp: () => boolean): Promise<void> {
     const { start = '' } = this.commands;
     const until = preciseTime() + STARTING_MS;
-    for (; preciseTime() < until && !isGivenUp(); await sleep(AGAIN_MS)) {
-      this.starting = new Process({ command: start, kind: 'script', dataDir: this.dataDir });
+    const isAfterCut = this.starting !== undefined && Disk.at(this.dataDir) !== undefined;
+    for (let tries = 1; preciseTime() < until && !isGivenUp(); tries++, await sleep(AGAIN_MS)) {
+      /** A server that ran before the test outlives the harness, and with it any pipe. */
+      this.starting = new Process({ command: start, kind: 'script', dataDir: this.dataDir, keepsOutput: this.isOurs });
       const isOver = async () => isGivenUp() || (await this.isUp());
       if ((await this.starting.ready(isOver, until - preciseTime())) && !isGivenUp()) return;
+      if (isAfterCut && this.hasFailed && tries >= MOST_REFUSALS) throw await this.refusal();
     }
     const where = this.at?.().map(addressText).join(', ');
     throw new CannotStart(`nothing listens at ${where} ${STARTING_MS / 1000} s after: ${start}`);

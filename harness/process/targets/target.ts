@@ -84,6 +84,8 @@ export interface Server {
   kill(): Promise<void>;
   /** Resolves once it takes connections. */
   start(): Promise<void>;
+  /** Throws `CannotStart` if it has ended by itself since its start, as a server does that cannot read its files. */
+  mustBeRunning(): Promise<void>;
   /** Lies between the target and the server; null if the target makes its connections by itself. */
   readonly network: Network | null;
   /** What can be done with another node of it, by name. Absent if no other node was named. */

@@ -81,6 +81,10 @@ export class Peer {
     });
   }
 
+  get whyClosed(): string | undefined {
+    return this.end;
+  }
+
   /** Undefined if the wire does not consist of lines. */
   get lines(): LineTroubles | undefined {
     const { lines } = this.wire;

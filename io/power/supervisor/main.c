@@ -20,6 +20,7 @@ static pid_t command;
 /* The pipe on which the stand-in waits for the command's status. */
 static int to_stand_in;
 static char children_path[64];
+static const char *boot_id_file;
 
 static int must(int result, const char *what) {
   if (result >= 0) return result;
@@ -100,6 +101,7 @@ static void serve(void) {
 /* Until its exec it shares the supervisor's descriptors, which is how the listener gets there. It must not write after the filter
  * is installed, since the supervisor is suspended until the exec. */
 static void become_command(char **words, const sigset_t *signals) {
+  if (boot_id_file && !take_boot_id(boot_id_file)) report("same-boot %u", getpid());
   int listener = must(install_filter(), "seccomp");
   dup3(listener, LISTENER, O_CLOEXEC);
   close(listener);
@@ -142,7 +144,8 @@ static int stand_in(int from_supervisor) {
 }
 
 int main(int count, char **words) {
-  if (count < 2) return fputs("usage: supervisor COMMAND..., with a socket as descriptor 3\n", stderr), CANNOT_SUPERVISE;
+  if (count > 2 && strcmp(words[1], "--boot-id") == 0) boot_id_file = words[2], words += 2, count -= 2;
+  if (count < 2) return fputs("usage: supervisor [--boot-id FILE] COMMAND..., with a socket as descriptor 3\n", stderr), CANNOT_SUPERVISE;
   /* A signal to the group is for the command alone. */
   sigset_t all, before;
   sigfillset(&all);

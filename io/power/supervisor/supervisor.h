@@ -1,4 +1,4 @@
-/* supervisor COMMAND...: runs a command under a seccomp filter, and tells the harness of every system call that changes or syncs
+/* supervisor [--boot-id FILE] COMMAND...: runs a command under a seccomp filter, and tells the harness of every system call that changes or syncs
  * a file, before the kernel carries it out. ../calls.ts reads the lines. */
 #define _GNU_SOURCE
 #include <errno.h>
@@ -48,6 +48,9 @@ void report(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* filter.c: puts this process and all its descendants under the filter. Returns the listener, or -1 with errno. */
 int install_filter(void);
+
+/* boot-id.c: from now on, this process and its descendants read the boot id from that file. False if the system forbids it. */
+bool take_boot_id(const char *file);
 
 /* calls.c: reports the call if it matters. Returns 0 if the kernel is to carry it out, or else the error that it gets. */
 int examine(const Call *call);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { program, user } from './user.ts';
 
 const SOME = ['--only', 'kill-after,restart,power-cut-before-sync,power-cut-amid-sync,power-cut-after-sync'];
-const WAS_CUT_AT_SYNCS = /of a power cut \(\d+ were made, [1-9]\d* at a sync/;
+const WAS_CUT_AT_SYNCS = /of a power cut \(\d+ w(as|ere) made, [1-9]\d* at a sync/;
 const said = (code: number, text: RegExp) => ({ code, text: expect.stringMatching(text) });
 
 const payer = (synchronous: string, folder = '{dir}') => ({
@@ -55,7 +55,7 @@ describe.each(['a script', 'an action'])('%s that ends by itself gets a cut afte
 
   test.each([
     ['OFF', said(1, /credit is missing.*wallet.db were not synced; a plain kill at the same place passes/)],
-    ['EXTRA', said(0, /of a power cut \([1-9]\d* were made/)],
+    ['EXTRA', said(0, /of a power cut \([1-9]\d* w(as|ere) made/)],
   ])('with synchronous = %s', (synchronous, expected) => {
     expect(tester(crediting(synchronous)).tested('--power-loss', '--only', 'restart')).toEqual(expected);
   });

@@ -9,8 +9,8 @@ import { searchOptions } from './right-programs.ts';
 import { inRepository, user } from './user.ts';
 
 const starter = (name: string): string => inRepository(`starters/${name}`);
-const WAS_CUT = /of a power cut \([1-9]\d* were made/;
-const WAS_CUT_AT_SYNCS = /of a power cut \(\d+ were made, [1-9]\d* at a sync/;
+const WAS_CUT = /of a power cut \([1-9]\d* w(as|ere) made/;
+const WAS_CUT_AT_SYNCS = /of a power cut \(\d+ w(as|ere) made, [1-9]\d* at a sync/;
 
 /** For each role, the case that `.ci/full` runs before its schedules. */
 const CASE_OF_ROLE: Readonly<Record<string, string>> = {

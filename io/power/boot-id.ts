@@ -1,0 +1,14 @@
+/** The boot id that the target sees after a cut. `supervisor/boot-id.c` lays it over the kernel's. */
+import { createHash } from 'node:crypto';
+import { chmodSync, existsSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+/** The id depends only on the number of cuts so far. Its file lies beside the supervisor, where any user can read it. */
+export function bootIdFile(supervisor: string, cuts: number): string {
+  const path = join(dirname(supervisor), `boot-id-${cuts}`);
+  if (existsSync(path)) return path;
+  const digits = createHash('sha256').update(`boot ${cuts}`).digest('hex');
+  writeFileSync(path, `${digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')}\n`);
+  chmodSync(path, 0o644);
+  return path;
+}
