@@ -60,7 +60,7 @@ export const asText = (value: unknown): string | undefined =>
 /** What reads JSON here recurses, so it takes no deeper value. */
 export const MAX_NESTING = 256;
 
-function isTooDeep(value: unknown): boolean {
+export function isTooDeep(value: unknown): boolean {
   let level = [value].filter(isObject);
   for (let depth = 0; depth < MAX_NESTING && level.length > 0; depth++)
     level = level.flatMap((each) => Object.values(each).filter(isObject));

@@ -80,7 +80,7 @@ const nearest = (written: string, known: readonly string[]): string =>
 
 /** An unknown word of a list, such as a fault, comes with the nearest one of that list. */
 function problemsWithNearest(issue: z.core.$ZodIssue, file: unknown): readonly InputProblem[] {
-  const known = issue.code === 'invalid_value' ? issue.values.map(String) : [];
+  const known = issue.code === 'invalid_value' ? issue.values.filter((value) => typeof value === 'string') : [];
   return problemsOf([issue], file, effectsFileSchema).map((problem) => ({
     ...problem,
     remedy: `${nearest(String(pointedAt(file, problem.pointer)), known)}${problem.remedy}`,

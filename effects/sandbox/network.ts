@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { hostname } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { attempt } from '../../io/launch/tree.ts';
 import { KEEPER } from './scripts.ts';
@@ -42,7 +42,16 @@ async function connected(port: number, host: string): Promise<Socket> {
 }
 
 const UNSHARE = ['--map-root-user', '--net', '--mount', '/bin/sh', '-ec'];
-const toolsEnvironment = (): NodeJS.ProcessEnv => ({ PATH: `${process.env.PATH}:/usr/sbin:/sbin:/usr/bin:/bin` });
+const searchPath = (): string => `${process.env.PATH}:/usr/sbin:/sbin:/usr/bin:/bin`;
+const toolsEnvironment = (): NodeJS.ProcessEnv => ({ PATH: searchPath() });
+
+/** A program is started with its own PATH, which need not have the tools that `whyNotContained` has found. */
+function toolPath(name: string): string {
+  const candidates = searchPath()
+    .split(':')
+    .map((folder) => resolve(folder, name));
+  return candidates.find((path) => existsSync(path)) ?? name;
+}
 
 /** Why this machine cannot contain a program; null if it can. */
 export function whyNotContained(): string | null {
@@ -51,7 +60,7 @@ export function whyNotContained(): string | null {
   const { status, stderr, error } = spawnSync('unshare', [...UNSHARE, check], { env: toolsEnvironment() });
   if (status === 0) return null;
   const said = error === undefined ? String(stderr).trim() : 'unshare was not found';
-  return `it needs user namespaces, unshare, nsenter and ip (${said})`;
+  return `it needs user namespaces, unshare and nsenter of util-linux, and ip of iproute2 (${said})`;
 }
 
 export interface Containment {
@@ -91,7 +100,7 @@ export async function containedNetwork({ folder, hosts, sockets, lookedUp }: Con
   const ask = await requestsTo(keeper, lookedUp);
   const namespace = namespaceOf(keeper.pid ?? 0);
   return {
-    prefix: ['nsenter', `--target=${keeper.pid}`, '--user', '--net', '--mount', '--preserve-credentials'],
+    prefix: [toolPath('nsenter'), `--target=${keeper.pid}`, '--user', '--net', '--mount', '--preserve-credentials'],
     has: (pid) =>
       namespace !== undefined && namespaceOf(pid) === namespace && !existsSync(`/proc/${keeper.pid}/task/${pid}`),
     listen: (port) => ask({ listen: port }) as Promise<Server>,

@@ -1,6 +1,6 @@
 /** The part of a plan that follows from the effects file alone: the cases that it has, and what a pass says nothing about. */
 
-import { FAULT_NAMES } from '../../harness/search/faults.ts';
+import { FAULT_NAMES, SYNC_FAULT_NAMES } from '../../harness/search/faults.ts';
 import { caseId, RULE, RULES } from '../check/rules/index.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { MEETINGS } from '../drivers/concurrent-requests.ts';
@@ -69,7 +69,7 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
   addIf(!isContained, 'what else the program reached: it was not contained');
   addIf((spec.guessed ?? []).length > 0, 'whether the lines of the file under "guessed" are true');
   addIf(spec.client !== undefined, clientText(spec));
-  addIf(excluded.length > 0, excludedFaultsText(excluded));
+  addIf(excluded.length > 0, excludedFaultsText(excluded, cutsPower));
   addIf(
     hasClock && actions.length > 0 && !excluded.includes('time-passes') && excludedRaces.length > 0,
     `a second request after time has passed, which also needs ${excludedRaces.join(', ')}`,
@@ -121,8 +121,8 @@ function clientText({ given, actions, clientNotes = [] }: Spec): string {
 }
 
 /** Lists the faults that are excluded, or those that are tried if that list is shorter. */
-function excludedFaultsText(excluded: readonly string[]): string {
-  const tried = FAULT_NAMES.filter((fault) => !excluded.includes(fault));
+function excludedFaultsText(excluded: readonly string[], cutsPower: boolean): string {
+  const tried = [...FAULT_NAMES, ...(cutsPower ? SYNC_FAULT_NAMES : [])].filter((fault) => !excluded.includes(fault));
   return tried.length < excluded.length
     ? `all faults but ${tried.join(', ') || 'none'}`
     : `the faults that the file leaves out: ${excluded.join(', ')}`;

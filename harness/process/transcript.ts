@@ -2,9 +2,10 @@
  * All messages to and from an implementation, and its own log, to find the cause of a failure. Only the latest messages
  * of a failed case are part of its result.
  */
+import { isTooDeep, MAX_NESTING } from '../../io/values.ts';
 import { type Observation, TRACE_FORMAT, TRACE_VERSION } from '../../model/observation.ts';
 import type { Life } from './targets/target.ts';
-import type { Wire, WireEars } from './wire/wire.ts';
+import type { Wire, WireEars, WireTrouble } from './wire/wire.ts';
 
 /** Messages that are kept at least; earlier ones are dropped. */
 const KEPT = 500;
@@ -34,15 +35,17 @@ export class Transcript {
 
   connect(life: Life, ears: WireEars): Wire {
     this.keepLog(() => life.log());
+    const suffer: WireEars['trouble'] = (trouble) => {
+      this.note('!', trouble);
+      ears.trouble(trouble);
+    };
     const wire = life.connect({
       message: (message) => {
+        if (isTooDeep(message)) return suffer(tooDeep(Object(message)));
         this.note('<', Object(message) as object);
         ears.message(message);
       },
-      trouble: (trouble) => {
-        this.note('!', trouble);
-        ears.trouble(trouble);
-      },
+      trouble: suffer,
     });
     return {
       send: (message) => {
@@ -113,3 +116,10 @@ export class Transcript {
 
 const line = ({ sign, what }: Said, replacer?: (key: string, value: unknown) => unknown): string =>
   `${sign} ${JSON.stringify(what, replacer).slice(0, LONGEST)}\n`;
+
+/** Such a message could be neither checked nor written down. A request of the target would stay open, so it ends the wire. */
+function tooDeep({ id, method }: { readonly id?: unknown; readonly method?: unknown }): WireTrouble {
+  const why = `it is nested more than ${MAX_NESTING} levels deep`;
+  if (method === undefined) return { kind: 'no answer', id, isThere: true, why };
+  return { kind: 'closed', what: `it has sent a call that cannot be read: ${why}` };
+}

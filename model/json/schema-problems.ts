@@ -18,8 +18,21 @@ export function problemsOf(issues: readonly Issue[], input: unknown, schema?: z.
   return issues.flatMap((issue) => {
     if (issue.code === 'unrecognized_keys')
       return issue.keys.map((key) => unknownField([...issue.path, key], key, keysAt(schema, issue.path)));
-    return [{ pointer: pointerOf(issue.path), reason: `${reasonOf(issue, input)}.`, remedy: remedyOf(issue) }];
+    return [
+      {
+        pointer: pointerOf(issue.path),
+        reason: `${reasonOf(issue, input)}.`,
+        remedy: quotesRemedy(issue, input) ?? remedyOf(issue),
+      },
+    ];
   });
+}
+
+/** A number or a boolean that was written as a string, as in `version: "2"`. */
+function quotesRemedy(issue: Issue, input: unknown): string | undefined {
+  const written = issue.path.reduce<unknown>((value, name) => Object(value)[name], input);
+  const isQuoted = issue.code === 'invalid_value' && issue.values.some((value) => String(value) === written);
+  return isQuoted ? `Leave the quotes out: write ${written}.` : undefined;
 }
 
 function unknownField(path: readonly PropertyKey[], key: string, known: readonly string[]): InputProblem {

@@ -200,7 +200,7 @@ function shortfalls(evidence: Evidence, { path, record }: NamedRecord): readonly
       : [];
   });
   const required = new Set(record.checks.filter(isAsked).map(({ name }) => name));
-  const vacuous = acceptsVacuousProofs(evidence)
+  const vacuous = acceptsVacuousChecks(evidence)
     ? record.checks.filter(({ verdict }) => verdict === 'not exercised')
     : [];
   const gone = checks.filter((name) => !required.has(name) && !vacuous.some((check) => check.name === name));
@@ -215,9 +215,14 @@ function shortfalls(evidence: Evidence, { path, record }: NamedRecord): readonly
   ];
 }
 
-/** Release 0.4.0 required a proved property also if it never came up. Its policies are those that ask for no seeded runs. */
-const acceptsVacuousProofs = ({ kind, effort }: Evidence): boolean =>
-  kind === 'proof' && effort?.atLeast?.[SEEDED_RUNS] === undefined;
+/**
+ * Until release 0.4.0, a proved property and a rule of `test effects` counted as passed also if they never came up. A
+ * policy of that time asks for no seeded runs of a proof, and for an older suite of `test effects`.
+ */
+function acceptsVacuousChecks({ kind, effort, facts, atLeast }: Evidence): boolean {
+  if (kind === 'proof') return effort?.atLeast?.[SEEDED_RUNS] === undefined;
+  return facts.role === 'effects' && atLeast.suite !== undefined && isLess(atLeast.suite, '0.5');
+}
 
 const BOUND = 'at most: ';
 

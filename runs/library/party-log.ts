@@ -1,6 +1,8 @@
 /** Checks a recorded log against the machines of a system. */
 
-import { Lines } from '../../io/lines.ts';
+import { MAXIMUM_LINE } from '../../io/lines.ts';
+import { MAX_NESTING } from '../../io/values.ts';
+import { JsonLines } from '../../model/files/json-lines.ts';
 import { parsed } from '../../model/input.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { LogCheck } from '../../sims/party/log-check.ts';
@@ -39,14 +41,14 @@ async function resultOfLog(
   system: ReturnType<typeof systemGiven>,
 ): Promise<ConformanceResult> {
   const check = new LogCheck(system.definition);
-  const lines = new Lines({ line: (text) => check.read(text), bad: () => check.read(undefined) });
+  /** A log has what a program may say on the wire, which is more than a document may have. */
+  const lines = new JsonLines(MAXIMUM_LINE, { nesting: MAX_NESTING, characters: 'any' });
   const write = (chunk: Uint8Array) => {
-    lines.write(Buffer.from(chunk));
+    for (const line of lines.write(chunk)) check.read(line);
     return parsed(null);
   };
   orThrow(name, await streamInto(sourceOf(log), write));
-  /** The last line may lack its line break. An empty line after it does not count. */
-  write(Buffer.from('\n'));
+  for (const line of lines.end()) check.read(line);
   if (check.records === 0 && check.gap !== undefined)
     throw badInput(`${name} is no log of a party: ${check.gap}`, 'see "Logs" in docs/party-contract.md');
   const readFields = (role: string) => testedRoleOf(system, role).readFields();

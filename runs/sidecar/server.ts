@@ -6,6 +6,7 @@ import { type IncomingMessage, type RequestListener, STATUS_CODES } from 'node:h
 import { hasCallerGone } from '../../io/caller-gone.ts';
 import { losesDigits } from '../../io/exact-json.ts';
 import { MAXIMUM_LINE } from '../../io/lines.ts';
+import { isTooDeep, MAX_NESTING } from '../../io/values.ts';
 import { ERROR_CODES, isDefinite, type RpcError } from '../../kit/contract/errors.ts';
 import { type Callers, mayCall, recognising } from './callers.ts';
 
@@ -44,6 +45,7 @@ const problem = (status: number, detail: string, members: object = {}, headers: 
 const ROUNDED = 'act: a number has more digits than its digest can keep (RFC 8785); write it as a text';
 /** A coordinator retries these. So one that it has given up on is dropped, and a backlog costs no work. */
 const RETRIED: readonly string[] = ['sink.prepare', 'sink.commit', 'sink.abort', 'sink.compensate'];
+const TOO_DEEP = `the request is nested more than ${MAX_NESTING} levels deep`;
 const SOON = { 'retry-after': '1' };
 const HOLD = { type: 'urn:composite-finality:EF-048', title: 'DECISION_LOG_UNREACHABLE', kind: 'indefinite' };
 
@@ -130,6 +132,7 @@ export function listenerFor({ handle, isServing, canAlert, callers, report }: Se
       path === '/' ? { status: 200, body: { jsonrpc: '2.0', id: body?.id ?? null, ...outcome } } : plainReply(outcome);
     if (body === undefined)
       return inForm({ error: { code: ERROR_CODES.parseError, message: 'the body is no JSON object in UTF-8' } });
+    if (isTooDeep(body)) return inForm({ error: { code: ERROR_CODES.invalidParams, message: TOO_DEEP } });
     const { method, params } = path === '/' ? body : { method: path.slice(1).replace('/', '.'), params: body };
     if (typeof method !== 'string')
       return inForm({ error: { code: ERROR_CODES.invalidRequest, message: 'a request has a method' } });

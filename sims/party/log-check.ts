@@ -1,6 +1,6 @@
 /** Compares a recorded log with the machine, line by line. Each party is followed by itself, since their lines have no common order. */
 import type * as z from 'zod';
-import { excerpt } from '../../model/excerpt.ts';
+import type { JsonLine } from '../../model/files/json-lines.ts';
 import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
 import { SystemRefused } from '../../model/system/model.ts';
 import { type ComparedStep, Comparison } from './comparison.ts';
@@ -33,6 +33,7 @@ const RECENT_STEPS = 10;
 const REMEMBERED_LINES = 100;
 
 export class LogCheck {
+  /** The line on which the last record began. */
   lines = 0;
   /** Lines that were compared with the model. */
   judged = 0;
@@ -60,12 +61,11 @@ export class LogCheck {
     this.system = system;
   }
 
-  /** Undefined stands for a line that is too long, or no text. It does nothing after the first difference. */
-  read(text: string | undefined): void {
+  /** It does nothing after the first difference. */
+  read(given: JsonLine): void {
     if (this.failure !== undefined) return;
-    this.lines++;
-    if (text?.trim() === '') return;
-    const line = recordIn(text);
+    this.lines = given.line;
+    const line = given.ok ? recordIn(given.value) : `it cannot be read: ${given.problem.reason}`;
     /** If it is no record, whose line it was shows in the `seq` of that party's next one. */
     if (typeof line === 'string') this.noteGap(line);
     else this.follow(line);
@@ -174,14 +174,7 @@ const outOfSequence = (seq: number, before: number): string =>
   `its seq is ${seq} after ${before}, so lines are missing or out of order`;
 
 /** The record, or why the line is none. */
-function recordIn(text: string | undefined): Line | string {
-  if (text === undefined) return 'it is too long, or no text';
-  let json: unknown;
-  try {
-    json = JSON.parse(text);
-  } catch {
-    return `it is no JSON: ${excerpt(text)}`;
-  }
+function recordIn(json: unknown): Line | string {
   const line = logLineSchema.safeParse(json);
   if (!line.success) return problemIn(line.error, []);
   const params = EVENT_METHODS[line.data.method].params.safeParse(line.data.params);

@@ -1,10 +1,13 @@
 /** Which faults are tried, in which order, and how long that is said to take. */
-import { expect, test } from 'vitest';
+import { execSync } from 'node:child_process';
+import { mkdirSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
 import { secondsLeft } from '../../effects/search/search.ts';
 import { inTurns, steadiestFirst } from '../../harness/search/tree.ts';
 import { script, tester } from './tested.ts';
 
-const { tested } = tester();
+const { tested, folder } = tester();
 
 test('actions take turns, and repeats and doubled webhooks come before rivals', () => {
   const steps = [
@@ -31,6 +34,25 @@ test('a slow start does not count towards the time that is left', () => {
 
 test('an unknown fault is refused with the nearest name', async () => {
   await expect(tested(script(''), { only: 'repeat,kill-aftr' })).rejects.toThrow(/"kill-aftr" is no fault.*kill-after/);
+});
+
+test('a version in quotes is told to leave them out', async () => {
+  const quoted = tested({ ...script(''), version: '2' });
+  await expect(quoted).rejects.toMatchObject({ problems: [{ remedy: 'Leave the quotes out: write 2.' }] });
+});
+
+test('a fault of the power that is selected is named', async () => {
+  const { result } = await tested(script(''), { only: 'power-cut-before-sync', powerLoss: true });
+  expect(result.unseen).toContain('all faults but power-cut-before-sync');
+});
+
+test('a program is contained although the PATH has no nsenter', async () => {
+  const tools = join(folder, 'tools');
+  mkdirSync(tools);
+  symlinkSync(execSync('command -v curl', { encoding: 'utf8' }).trim(), join(tools, 'curl'));
+  vi.stubEnv('PATH', tools);
+  const { exitCode, text } = await tested(script('')).finally(vi.unstubAllEnvs);
+  expect(exitCode, text).toBe(0);
 });
 
 test('only the selected faults are played, and a pass names its three worst blind spots', async () => {

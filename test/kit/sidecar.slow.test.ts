@@ -63,6 +63,12 @@ test('a prepare whose caller has hung up during a pause is dropped, and one that
   expect((await sidecar.call('status', abandoned)).body).toEqual({ state: 'NEVER_PREPARED' });
 });
 
+test('an act that is nested too deeply is refused as invalid', async () => {
+  const act = JSON.parse(`${'{"in":'.repeat(300)}0${'}'.repeat(300)}`);
+  const detail = expect.stringContaining('nested more than 256 levels');
+  expect(await sidecar.call('stage', { ...issue(), act })).toMatchObject({ status: 400, body: { detail } });
+});
+
 test('in plain HTTP, HOLD and errors are problems', async () => {
   const child = await prepared();
   site.log.isDown = true;

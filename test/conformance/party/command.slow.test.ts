@@ -86,12 +86,44 @@ describe('the examples', () => {
   });
 });
 
+describe("a party's log", () => {
+  const [start = '', pay = '', ...rest] = read('bank-forgets.ndjson').trim().split('\n');
+  const lines = [start, pay, ...rest];
+  const checked = (text: string) => finality(['check', written('saved.log', text), '--system', 'payment.ts']);
+
+  test.each([
+    [
+      'as one array',
+      JSON.stringify(
+        lines.map((line) => JSON.parse(line)),
+        null,
+        2,
+      ),
+    ],
+    ['with a mark, trailing commas and CRLF', `\ufeff${lines.map((line) => `${line.slice(0, -1)},},`).join('\r\n')}`],
+  ])('shows its violation if it is saved %s', (_, text) => {
+    expect(checked(text).code).toBe(1);
+  });
+
+  test('is not judged at a value that is nested thousands deep', () => {
+    const deep = pay.replace(/"taken": ?1250/, `"taken":${'['.repeat(3_000)}${']'.repeat(3_000)}`);
+    expect(checked(`${start}\n${deep}\n`)).toMatchObject({ code: 2, out: expect.stringMatching(/line 2: .*nested/s) });
+  });
+});
+
 describe('under --power-loss', () => {
   test('a bank without fsync fails, the report names the file, and a replay cuts the power too', () => {
     const file = changedBank('unsynced.py', 'os.fsync(file.fileno())', 'pass');
     const { code, out } = testBank(file, '--power-loss');
     expect([code, out]).toEqual([1, expect.stringMatching(/Cause .* bytes of bank\.json were not synced/)]);
     expect(finality(['replay', failureIn(out)]).out).toContain('STILL FAILS');
+  });
+
+  fullTest('a bank that syncs just after its response fails every time', () => {
+    const syncs = 'for name in (FILE, FOLDER) * (method == "party.message"): os.fsync(os.open(name, os.O_RDONLY))';
+    const unsynced = read('bank.py').replaceAll(/os\.fsync\(.*\)/g, 'pass');
+    written('late.py', unsynced.replace('flush=True)\n', `flush=True)\n        ${syncs}\n`));
+    expect([1, 2, 3, 4, 5].map(() => testBank('late.py', '--power-loss').code)).toEqual([1, 1, 1, 1, 1]);
   });
 
   fullTest('a bank that syncs passes, and so does one that does not if the power stays on', () => {
@@ -114,6 +146,7 @@ describe('a program that breaks the wire', () => {
   test.each<readonly [string, readonly [string, string], number, RegExp]>([
     ['exits', doing('sys.exit(7)'), 1, /exited with code 7/],
     ['responds with a list of texts', doing('return ["RECEIPT"]'), 3, /PAY .* "sends\.0"/s],
+    ['responds with a deep value', doing(`return json.loads('[' * 300 + ']' * 300)`), 3, /nested\s+more\s+than\s+256/],
     ...fullRows([
       ['hangs', doing('sys.stdin.read()'), 1, /no answer to party\.message in 5000 ms/],
       ['does not start', ['import json', 'import no_such_module'], 3, /no_such_module/],

@@ -333,3 +333,12 @@ describe('a gate', () => {
     ]);
   });
 });
+
+test.each([
+  ['0.4', 'yes'],
+  ['0.5', 'no'],
+])('a policy of suite %s of test effects says %s to a rule that is no longer exercised', (suite, expected) => {
+  const policy = policyOf([run([check('SAGA-DOUBLE'), check('SAGA-LEAK')], { role: 'effects', suite })]);
+  const today = run([check('SAGA-DOUBLE'), check('SAGA-LEAK', 'not exercised', false)], { role: 'effects' });
+  expect(decided(policy, EMPTY_BASELINE, [given(today)], TODAY).answer).toBe(expected);
+});

@@ -26,7 +26,11 @@ const system = defineSystem({
 test('memory does not grow with the states that a party has been in, and a late difference is still found', () => {
   const check = new LogCheck(system as never);
   const log = (method: string, params: object, total: number): void =>
-    check.read(JSON.stringify({ seq: check.lines, method, params, result: { state: { context: { total } } } }));
+    check.read({
+      ok: true,
+      line: check.lines + 1,
+      value: { seq: check.lines, method, params, result: { state: { context: { total } } } } as never,
+    });
   const add = (times: number): void => {
     for (let count = 0; count < times; count++) log('party.event', { event: { type: 'ADD' } }, check.lines);
   };
