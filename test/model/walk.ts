@@ -65,6 +65,10 @@ function messageInWords(message: Message): string {
   }
 }
 
+/** Like `inWords`, but a message is shown with the values of all its fields. */
+export const inFullWords = (output: Output): string =>
+  output.type === 'send' ? `send ${Object.values(output.message).join(' ')}` : inWords(output);
+
 /** `{PREPARED: {HOLD: 'waiting'}}` as PREPARED.HOLD.waiting. */
 export function dotted(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
@@ -80,17 +84,19 @@ export function stateName(key: string): string {
 
 export class Walk {
   readonly table: MachineTable;
+  private readonly words: (output: Output) => string;
   private at = 0;
 
-  constructor(source: RoleMachine) {
+  constructor(source: RoleMachine, words = inWords) {
     this.table = new MachineTable(source);
+    this.words = words;
   }
 
   /** Hands the machine one event; what it asked for, in order. */
   take(event: EventObject & Record<string, unknown>): readonly string[] {
     const row = this.table.row(this.at, this.table.event(event));
     this.at = this.table.next[row] ?? -1;
-    return (this.table.outputs[row] ?? []).map(inWords);
+    return (this.table.outputs[row] ?? []).map(this.words);
   }
 
   /** Several events without parameters; what the last one led to. */
@@ -106,6 +112,10 @@ export class Walk {
 
   get state(): string {
     return stateName(this.table.keys[this.at] ?? '[]');
+  }
+
+  get tags(): readonly string[] {
+    return [...(this.table.tags[this.at] ?? [])];
   }
 
   get context(): Readonly<Record<string, unknown>> {

@@ -206,6 +206,17 @@ describe('HOLD', () => {
     expect(child.take({ type: 'TIMER.retry' })).toEqual(['read']);
     expect(child.take({ type: 'READ.unknown' })).toEqual(['start retry']);
   });
+  test('CEF-HLD-08, AMB-20: The limit of HOLD only calls an operator, and the child goes on holding.', () => {
+    const child = holding();
+    expect(child.take({ type: 'TIMER.hold_limit' })).toEqual(['alert HOLD_LIMIT']);
+    expect(child.state).toBe('PREPARED.HOLD.waiting');
+  });
+  test('The tags show a promise from PREPARED on, in HOLD as well and after the post.', () => {
+    const posted = reading();
+    posted.all('READ.COMMIT');
+    const tags = [fresh(), prepared(), holding(), posted].map((child) => child.tags.toSorted());
+    expect(tags).toEqual([[], ['promised'], ['in_hold', 'promised'], ['promised']]);
+  });
   test('CEF-HLD-02, 03: nothing but an answer of the log posts or drops', () => {
     for (const event of [COMMIT, ABORT, { type: 'TIMER.reservation' }, { type: 'CRASH' }, { type: 'TIMER.retry' }]) {
       const outputs = holding().take(event);

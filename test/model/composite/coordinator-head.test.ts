@@ -61,6 +61,26 @@ describe('collecting votes', () => {
   });
 });
 
+describe('a revocation of EH_C', () => {
+  test('CEF-COO-06, 07: One that comes while votes are collected leads to an abort with EF-041.', () => {
+    const head = collecting();
+    expect(head.take({ type: 'HANDLE.revoked' })).toEqual([]);
+    expect(head.take(READY)).toEqual([...LEAVES_COLLECTING, 'CAS ABORT']);
+    expect(head.take({ type: 'CAS.won' })).toEqual(ABORTED('EF-041'));
+  });
+  test('AMB-14: One that only the log has noticed leads to the same abort.', () => {
+    const head = committing();
+    expect(head.take({ type: 'CAS.refused_handle' })).toEqual(['CAS ABORT']);
+    expect(head.take({ type: 'CAS.won' })).toEqual(ABORTED('EF-041'));
+  });
+  test('The first one is noted, even before the start, and a second one is ignored.', () => {
+    const head = fresh();
+    expect(head.ignores({ type: 'HANDLE.revoked' })).toBe(false);
+    head.all('HANDLE.revoked');
+    expect(head.ignores({ type: 'HANDLE.revoked' })).toBe(true);
+  });
+});
+
 describe('the CAS of COMMIT', () => {
   test.each(['CAS.won', 'CAS.refused.COMMIT'])('CEF-COO-09, 10, 20: after %s COMMIT is driven', (type) => {
     const head = committing();
@@ -153,6 +173,42 @@ describe('driving', () => {
     expect(head.take({ type: 'TIMER.redrive' })).toEqual(['tell RESEND', 'start redrive']);
     expect(head.take({ type: 'FOLD.all_ended' })).toEqual(['stop redrive']);
     expect(head.state).toBe('ABORTED_CLOSED');
+  });
+});
+
+describe('children that cannot post after COMMIT', () => {
+  const committed = (...types: readonly string[]) => committing().all('CAS.won', ...types);
+  const SPLITS = 'FOLD.all_settled';
+  const FAILS = 'FOLD.compensation_failed';
+  const REDRIVES = ['tell RESEND', 'start redrive'];
+
+  test('AMB-08: If no child can post, the composite is STALLED with EF-047, and nothing is compensated.', () => {
+    expect(committed('FOLD.all_cannot')).toEqual(['stop redrive', 'receipt STALLED EF-047']);
+  });
+  test('CEF-CMP-05, 06: If some have posted, the split is reported with EF-047, and compensation is driven.', () => {
+    expect(committed(SPLITS)).toEqual([
+      'stop redrive',
+      'receipt COMPENSATING EF-047',
+      'tell DRIVE.COMPENSATE',
+      'start redrive',
+    ]);
+    expect(committed(SPLITS, 'TIMER.redrive')).toEqual(REDRIVES);
+  });
+  test('CEF-CMP-07: Once every effect is compensated, the composite is CONTAINED, and driving ends.', () => {
+    expect(committed(SPLITS, 'FOLD.all_compensated')).toEqual(['stop redrive', 'receipt CONTAINED']);
+  });
+  test('CEF-CMP-09, 10: A failed compensation is reported as UNKNOWN, and an operator is called.', () => {
+    expect(committed(SPLITS, FAILS)).toEqual([
+      'stop redrive',
+      'receipt UNKNOWN EF-047',
+      'alert COMPENSATION_FAILED',
+      'start redrive',
+    ]);
+  });
+  test('AMB-33: UNKNOWN is not final, so driving goes on, and a restart reads the log.', () => {
+    expect(committed(SPLITS, FAILS, 'TIMER.redrive')).toEqual(REDRIVES);
+    expect(committed(SPLITS, FAILS, 'CRASH')).toEqual(['stop redrive', 'tell CRASH']);
+    expect(committed(SPLITS, FAILS, 'CRASH', 'RESTART')).toEqual(['read']);
   });
 });
 

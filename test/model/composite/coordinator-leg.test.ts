@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import { legMachine } from '../../../model/composite/variants/leg.ts';
 import { CHILD_STATES, REJECTION_CODES } from '../../../model/names.ts';
-import { rulesOfDraft, Walk } from '../walk.ts';
+import { inFullWords, rulesOfDraft, Walk } from '../walk.ts';
 
 const ASKS = ['prepare.sent', 'send PREPARE'];
 const tells = (value: string) => [`decision.sent ${value}`, `send DECISION ${value}`];
@@ -13,14 +13,6 @@ function leg(...types: readonly string[]): Walk {
   return walk;
 }
 
-const tags = (walk: Walk) => [
-  ...(walk.table.tags[walk.table.keys.findIndex((key) => stateOf(key) === walk.state)] ?? []),
-];
-const stateOf = (key: string): string => {
-  const value = (JSON.parse(key) as readonly unknown[])[0];
-  return typeof value === 'string' ? value : `REFUSED.${String((value as { REFUSED: string }).REFUSED)}`;
-};
-
 describe('collecting the vote', () => {
   test('CEF-PRE-15: the child is asked, and asked again until it has answered', () => {
     const asked = leg();
@@ -28,7 +20,11 @@ describe('collecting the vote', () => {
     expect(asked.take({ type: 'RESEND' })).toEqual(ASKS);
     expect(asked.take({ type: 'VOTE.PREPARED' })).toEqual(['vote.received PREPARED']);
     expect(asked.ignores({ type: 'RESEND' })).toBe(true);
-    expect(tags(asked)).toEqual(['voted']);
+    expect(asked.tags).toEqual(['voted']);
+  });
+
+  test('The head can tell a child that was never asked from one that has not answered.', () => {
+    expect([leg().tags, leg('ASK').tags]).toEqual([['untried'], ['asked']]);
   });
 
   test('a second vote of the same child counts once', () => {
@@ -39,7 +35,7 @@ describe('collecting the vote', () => {
   test.each(REJECTION_CODES)('CEF-COO-25: the leg keeps why its child refused: %s', (code) => {
     const refused = leg('ASK');
     expect(refused.take({ type: 'VOTE.REJECTED', code })).toEqual([`vote.received REJECTED ${code}`]);
-    expect([refused.state, ...tags(refused)]).toEqual([`REFUSED.${code}`, `refused ${code}`]);
+    expect([refused.state, ...refused.tags]).toEqual([`REFUSED.${code}`, `refused ${code}`]);
   });
 
   test('CEF-COO-23: a refusal after a vote counts', () => {
@@ -64,7 +60,7 @@ describe('driving a decision', () => {
     }
     expect(driven.take({ type: 'RESEND' })).toEqual(tells('COMMIT'));
     driven.take({ type: 'REPORT', state: 'EFFECTUATED' });
-    expect([driven.state, ...tags(driven)]).toEqual(['EFFECTUATED', 'effectuated']);
+    expect([driven.state, ...driven.tags]).toEqual(['EFFECTUATED', 'effectuated']);
     expect(driven.ignores({ type: 'DRIVE.COMMIT' })).toBe(true);
     expect(driven.ignores({ type: 'RESEND' })).toBe(true);
   });
@@ -78,6 +74,21 @@ describe('driving a decision', () => {
     expect(CHILD_STATES.filter((state) => !ends.includes(state))).toEqual(['PREPARED', 'HOLD', 'POSTING']);
     expect(leg('ASK', 'DRIVE.ABORT').take({ type: 'RESEND' })).toEqual(tells('ABORT'));
   });
+
+  test('CEF-COO-16: The head learns that a child has ended after ABORT.', () => {
+    const driven = leg('DRIVE.ABORT');
+    driven.take({ type: 'REPORT', state: 'RELEASED' });
+    expect(driven.tags).toEqual(['ended']);
+  });
+
+  test.each(['COMMIT', 'ABORT'])(
+    'AMB-01: %s carries the evidence of the log, and a repeat is marked as one.',
+    (value) => {
+      const driven = new Walk(legMachine(REFERENCE.rules), inFullWords);
+      expect(driven.take({ type: `DRIVE.${value}` })).toContain(`send DECISION ${value} true`);
+      expect(driven.take({ type: 'RESEND' })).toContain(`send DECISION ${value} true true`);
+    },
+  );
 
   test('CEF-COO-18: a leg that knows nothing can be driven, after a restart as well', () => {
     expect(leg('ASK', 'VOTE.PREPARED', 'CRASH').take({ type: 'DRIVE.COMMIT' })).toEqual(tells('COMMIT'));
@@ -96,8 +107,9 @@ test('nothing of a leg survives a crash of the coordinator', () => {
 test('AMB-17, CEF-COO-13: only the sink itself says that it can never post', () => {
   const driven = leg('ASK', 'VOTE.PREPARED', 'DRIVE.COMMIT');
   driven.take({ type: 'REPORT', state: 'CANNOT_POST' });
-  expect([driven.state, ...tags(driven)]).toEqual(['CANNOT', 'cannot']);
+  expect([driven.state, ...driven.tags]).toEqual(['CANNOT', 'cannot']);
   expect(driven.ignores({ type: 'RESEND' })).toBe(true);
+  expect([driven.take({ type: 'DRIVE.COMMIT' }), driven.state]).toEqual([[], 'CANNOT']);
 });
 
 describe('compensation', () => {
@@ -129,9 +141,21 @@ describe('compensation', () => {
     const driven = split();
     driven.take({ type: 'DRIVE.COMPENSATE' });
     driven.take({ type: 'COMPENSATION', attempt: 1, outcome });
-    expect(tags(driven)).toEqual(['effectuated', tag]);
+    expect(driven.tags).toEqual(['effectuated', tag]);
     expect(driven.ignores({ type: 'RESEND' })).toBe(true);
   });
+
+  test.each(['EFFECTUATED', 'REJECTED'])(
+    'A child stays effectuated and is not told COMMIT again, before and after the answer %s.',
+    (outcome) => {
+      const driven = split();
+      for (const event of [{ type: 'DRIVE.COMPENSATE' }, { type: 'COMPENSATION', attempt: 1, outcome }]) {
+        driven.take(event);
+        expect(driven.take({ type: 'DRIVE.COMMIT' })).toEqual([]);
+        expect(driven.tags).toContain('effectuated');
+      }
+    },
+  );
 
   test('a child that never posted is not compensated', () => {
     const driven = leg('ASK', 'VOTE.PREPARED', 'DRIVE.COMMIT');
@@ -141,14 +165,21 @@ describe('compensation', () => {
 });
 
 describe('an optional child', () => {
+  test.each(['EFFECTUATED', 'REJECTED'])('AMB-10: It is attempted at once, and never again after %s.', (state) => {
+    const optional = leg();
+    expect(optional.take({ type: 'DRIVE.OPTIONAL' })).toEqual(['send ATTEMPT']);
+    optional.take({ type: 'REPORT', state });
+    expect([optional.all('DRIVE.OPTIONAL'), optional.all('RESEND')]).toEqual([[], []]);
+  });
+
   test('AMB-10: is attempted until it has answered, and its answer is only noted', () => {
     const optional = leg('DRIVE.OPTIONAL');
     expect(optional.take({ type: 'RESEND' })).toEqual(['send ATTEMPT']);
     optional.take({ type: 'REPORT', state: 'REJECTED' });
-    expect([optional.state, ...tags(optional)]).toEqual(['OPTIONAL_REJECTED']);
+    expect([optional.state, ...optional.tags]).toEqual(['OPTIONAL_REJECTED']);
     const done = leg('DRIVE.OPTIONAL');
     done.take({ type: 'REPORT', state: 'EFFECTUATED' });
-    expect(tags(done)).toEqual(['optional_effectuated']);
+    expect(done.tags).toEqual(['optional_effectuated']);
   });
 });
 

@@ -1,9 +1,10 @@
-import { fc, test as law } from '@fast-check/vitest';
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decisionLogMachine } from '../../../model/composite/variants/log.ts';
 import { rulesOfDraft, Walk } from '../walk.ts';
 
-const log = (draft = 'reference') => new Walk(decisionLogMachine(rulesOfDraft(draft)));
+const REFERENCE = decisionLogMachine(rulesOfDraft('reference'));
+const log = () => new Walk(REFERENCE);
 
 describe('the decision log', () => {
   test('CEF-LOG-01: starts empty and says so', () => {
@@ -30,21 +31,39 @@ describe('the decision log', () => {
     expect(register.take({ type: 'CAS.ABORT' })).toEqual(['answer CAS.refused.ABORT']);
   });
 
-  const access = fc.constantFrom('READ', 'CAS.COMMIT', 'CAS.ABORT');
-  law.prop([fc.array(access, { maxLength: 30 })])('CEF-THM-A1, A2, A3: one value, won once, for ever', (accesses) => {
-    const register = log();
-    const answers = accesses.flatMap((type) => register.take({ type })).filter((each) => each.startsWith('answer'));
-    expect(answers.filter((each) => each === 'answer CAS.won').length).toBe(
-      accesses.some((type) => type !== 'READ') ? 1 : 0,
-    );
-    const values = new Set(answers.flatMap((each) => /(COMMIT|ABORT)$/.exec(each)?.[1] ?? []));
-    expect(values.size).toBeLessThanOrEqual(1);
+  test('Only a log that holds COMMIT is tagged as committed.', () => {
+    const tagsAfter = (type: string) => {
+      const register = log();
+      register.take({ type });
+      return register.tags;
+    };
+    expect(['READ', 'CAS.COMMIT', 'CAS.ABORT'].map(tagsAfter)).toEqual([[], ['committed'], []]);
   });
 
-  law.prop([fc.array(access, { maxLength: 30 })])('CEF-LOG-01: an answer never goes back to EMPTY', (accesses) => {
-    const register = log();
-    const emptyAt = accesses.map((type) => register.take({ type }).includes('answer READ.EMPTY'));
-    const firstWrite = accesses.findIndex((type) => type !== 'READ');
-    expect(emptyAt.slice(firstWrite < 0 ? accesses.length : firstWrite)).not.toContain(true);
+  const sequences = fc.array(fc.constantFrom('READ', 'CAS.COMMIT', 'CAS.ABORT'), { maxLength: 30 });
+
+  test('CEF-THM-A1, A2, A3: one value, won once, for ever', () => {
+    fc.assert(
+      fc.property(sequences, (accesses) => {
+        const register = log();
+        const answers = accesses.flatMap((type) => register.take({ type })).filter((each) => each.startsWith('answer'));
+        expect(answers.filter((each) => each === 'answer CAS.won').length).toBe(
+          accesses.some((type) => type !== 'READ') ? 1 : 0,
+        );
+        const values = new Set(answers.flatMap((each) => /(COMMIT|ABORT)$/.exec(each)?.[1] ?? []));
+        expect(values.size).toBeLessThanOrEqual(1);
+      }),
+    );
+  });
+
+  test('CEF-LOG-01: an answer never goes back to EMPTY', () => {
+    fc.assert(
+      fc.property(sequences, (accesses) => {
+        const register = log();
+        const emptyAt = accesses.map((type) => register.take({ type }).includes('answer READ.EMPTY'));
+        const firstWrite = accesses.findIndex((type) => type !== 'READ');
+        expect(emptyAt.slice(firstWrite < 0 ? accesses.length : firstWrite)).not.toContain(true);
+      }),
+    );
   });
 });
