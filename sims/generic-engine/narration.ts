@@ -55,8 +55,11 @@ export class Narration {
   /** `apart`: one bit for each party that is cut off from the first; 0 when the partition heals. */
   partition(apart: number): number {
     return this.lines.of(apart, 0, 2, () => {
-      const text = apart === 0 ? 'The partition heals' : `The network is PARTITIONED: ${sidesText(this.tables, apart)}`;
-      return this.line(-1, { step: apart === 0 ? 'restart' : 'fault', text });
+      if (apart === 0) return this.line(-1, { step: 'restart', text: 'The partition heals' });
+      const lead = 'The network is PARTITIONED';
+      const line = this.line(-1, { step: 'fault', text: `${lead}${AFTER_LEAD}${sidesText(this.tables, apart)}` });
+      this.leadLengths.set(line, lead.length);
+      return line;
     });
   }
 

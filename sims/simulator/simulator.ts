@@ -10,7 +10,7 @@ import type { Scenario } from '../composite/scenario.ts';
 import type { Choices } from '../run/choices.ts';
 import type { Standing } from '../run/standing.ts';
 import type { Counters, RunOutcome, Simulation } from '../system.ts';
-import { hasBoundPassed, T_CLOSE, T_COLLECT, watchBound } from './bounds.ts';
+import { hasBoundPassed, T_COLLECT, watchBound } from './bounds.ts';
 import { maybeCrash, restart } from './crashes.ts';
 import * as kinds from './entries.ts';
 import { accessArrives, delayedWrite, endCall, endOutage, NO_REPLY_YET, replyArrives } from './log-accesses.ts';
@@ -18,7 +18,7 @@ import { deliverToChild, deliverToLeg } from './messages.ts';
 import { observe } from './observations.ts';
 import { injectOutsideFault } from './outside-faults.ts';
 import { react, stepCoordinator, stepOperator } from './reactions.ts';
-import { CHILD_SIDE, NO_CHILD, OPERATOR_SIDE } from './roster.ts';
+import { CHILD_SIDE, OPERATOR_SIDE } from './roster.ts';
 import { beginRun, endRun, issuedLetterOf } from './run-ends.ts';
 import { NO_CAUSE, NO_PARTY, RunState } from './run-state.ts';
 import { fires } from './timers.ts';
@@ -180,7 +180,7 @@ function startComposite(run: RunState, composite: number, incarnation: number): 
 function observeBound(run: RunState, instance: number, bound: number): void {
   const { roster } = run;
   run.narrator?.stimulus(run.now, `bound ${BOUNDS[bound]} of ${roster.instanceName(instance)}`);
-  const child = bound === T_CLOSE || bound === T_COLLECT ? NO_CHILD : roster.childOf(roster.partyOf(instance));
+  const child = roster.childOf(roster.partyOf(instance));
   observe(run, run.letters.bounds[bound] as number, roster.compositeOf(instance), child);
 }
 

@@ -50,11 +50,12 @@ export function partyCards(
   return html`<div class="parties">${cards}${otherCard}</div>`;
 }
 
-/** The log is in the timeline only once it has been asked. Its card stands after the coordinator's. */
+/** The timeline has a party only once it has taken part. The log's card stands after the coordinator's. */
 function partiesIn({ timeline, next }: ExploredPlace): readonly string[] {
   const present = timeline.parties.map((each) => each.name);
   const log = next.some(({ party, accessesLog }) => party === LOG || accessesLog) ? [LOG] : [];
-  return [...new Set([...present.slice(0, 1), ...log, ...present])];
+  const aboutToAct = next.flatMap(({ party }) => party ?? []);
+  return [...new Set([...present.slice(0, 1), ...log, ...present, ...aboutToAct])];
 }
 
 /** A party's state now, and before the last step. */

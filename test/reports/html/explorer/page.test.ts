@@ -93,6 +93,12 @@ describe('the page of a place', () => {
     expect(textOf(page)).toContain('Pending: DECISION ABORT coordinator: a, b c Other steps pay is cut off');
   });
 
+  it('gives a card to a party that has not taken part yet', () => {
+    const page = pageOf({ next: [{ ...STEP, party: 'operator', lead: 'tries CAS ABORT' }] });
+    expect(textOf(page)).toContain('operator tries CAS ABORT');
+    expect(page).not.toContain('Other steps');
+  });
+
   it('says once that no good end is left, and at a step only if that one would lose it', () => {
     const next = [{ ...STEP, goodEnd: 'lost' } as const];
     expect(pageOf({ next })).toContain('no good end after it');
