@@ -51,7 +51,7 @@ export const ARROWS_IN_SIMS: Readonly<Record<string, readonly string[]>> = {
     'systems/protocol',
     'systems/saga',
   ],
-  party: ['run', 'generic-engine'],
+  party: ['run', 'model-checker', 'generic-engine'],
   'trace-checker': [],
   recovery: ['trace-checker'],
   authors: [

@@ -50,6 +50,19 @@ const UNANSWERED: Advice = {
   fix: 'respond to every event, also to one that the machine ignores, and flush the output',
 };
 
+/** The harness cannot tell a rule of the protocol from a bound that only keeps the model finite, so the advice covers both. */
+function ofDisabled({ kind, disabled }: ComparedStep): Advice | undefined {
+  const isOwnEvent = kind === 'event';
+  if (disabled === undefined || (disabled === 'in this state' && !isOwnEvent)) return undefined;
+  const why = disabled === 'by a guard' ? 'its guard is false' : 'this state has no transition that acts on it';
+  const places = isOwnEvent ? "the event's `when` or into `within`, which leave" : '`within`, which leaves';
+  return {
+    harm: 'does not ignore an event that its model has disabled',
+    cause: `the last event is not enabled here in the model, since ${why}`,
+    fix: `if that is a rule of the protocol, respond to the event and change nothing. If it only keeps the model small, move that bound into ${places} the step out of the tests`,
+  };
+}
+
 interface Circumstances {
   /** The steps are the shortest that fail, so a restart among them is part of the cause. */
   readonly needsCrash: boolean;
@@ -61,7 +74,13 @@ export function adviceFor(
   steps: readonly ComparedStep[],
   { needsCrash, isInconsistent }: Circumstances,
 ): Advice {
-  const rule = steps.at(-1)?.differences[0]?.rule;
+  const last = steps.at(-1);
+  const disabled = last && !isInconsistent ? ofDisabled(last) : undefined;
+  if (disabled !== undefined) {
+    const orCrash = needsCrash ? `; it may also be that ${AFTER_CRASH.cause}` : '';
+    return { harm: `${party} ${disabled.harm}`, cause: `${disabled.cause}${orCrash}`, fix: disabled.fix };
+  }
+  const rule = last?.differences[0]?.rule;
   const advice = rule === undefined ? UNANSWERED : { ...BY_RULE[rule], ...(needsCrash && AFTER_CRASH) };
   const { cause, fix } = isInconsistent ? INCONSISTENT : advice;
   return { harm: `${party} ${advice.harm}`, cause: `likely: ${cause}`, fix };

@@ -10,6 +10,7 @@ import type { CheckVerdict } from '../../properties/results/verdict.ts';
 import { beginsWith, type Path } from '../../sims/party/paths.ts';
 import { hasCrash, type PartyTest } from '../../sims/party/stimulus.ts';
 import type { TestedRole } from '../../sims/party/tested-role.ts';
+import { boundsOf } from './bounds.ts';
 import { hiddenFieldsNote, unknownFieldWarnings, verdictOnFields } from './fields.ts';
 import { hasFailed, type Played, Player } from './play.ts';
 import { type CaseId, caseWith, failedCase, resultWith, skippedAfter } from './result.ts';
@@ -76,13 +77,14 @@ export class PartyRun {
         why: 'a reachable transition was not run',
       });
     const { isExhaustive, seededRuns, graph } = searched;
-    const search = { isExhaustive, systemStates: graph.size, seededRuns, seed: settings.seed, ...coverage };
+    const bounds = boundsOf(tested);
+    const search = { isExhaustive, systemStates: graph.size, seededRuns, seed: settings.seed, ...coverage, bounds };
     return this.resultOf([...cases, ...this.powerCaseAfter(cases)], { search }, [
       ...hiddenFieldsNote(player.hiddenFields),
       ...crashNotes(tested),
       ...peerNotes(tested),
       ...this.powerNotes(cases),
-      ...boundNotes(tested),
+      ...bounds.map(({ unseen }) => unseen),
       ...(isPassed ? untakenNotes(tested) : []),
     ]);
   }
@@ -225,13 +227,6 @@ function followerOf(earlier: readonly CaseResult[], id: CaseId): CaseResult | un
   if (open === undefined) return undefined;
   return open.verdict.verdict === 'failed' ? skippedAfter(id, open.id) : caseWith(id, open.verdict);
 }
-
-const boundNotes = ({ searched: { graph } }: TestedRole): readonly string[] => [
-  ...(graph.leavesWithin ? ["steps that leave the model's bound `within`"] : []),
-  ...(graph.lacksRoom
-    ? [`steps that need a \`network.capacity\` above ${graph.capacity}, and all that follows them`]
-    : []),
-];
 
 /** A program may have any fault in code for which the system gives no occasion, however complete the coverage is. */
 function untakenNotes(tested: TestedRole): readonly string[] {

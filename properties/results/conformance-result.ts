@@ -144,6 +144,12 @@ export type SearchResult = Plain<typeof searchResultSchema>;
 
 const shareSchema = z.tuple([z.int(), z.int()]);
 
+const partyBoundSchema = z.object({
+  name: z.string().describe('Such as `within` or `faults.crash.bank`.'),
+  unseen: z.string().describe('What lies beyond it, and was not tested.'),
+});
+export type PartyBound = Plain<typeof partyBoundSchema>;
+
 /** What a program or a log was compared with, and how much of that model was covered. */
 const partyResultSchema = z.object({
   system: z.string(),
@@ -164,6 +170,7 @@ const partyResultSchema = z.object({
       states: shareSchema.describe("Covered and total. Like the next two, it is summed over the role's parties."),
       transitions: shareSchema,
       pairs: shareSchema.describe('Two successive transitions, also with a restart between them.'),
+      bounds: z.array(partyBoundSchema).optional().describe('The bounds of the model that cut its paths short.'),
     })
     .optional(),
 });

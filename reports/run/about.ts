@@ -21,9 +21,10 @@ const warningFacts = (warnings: readonly string[]): readonly Named[] =>
 
 function partyFacts({ party }: ConformanceResult): readonly Named[] {
   if (party?.search === undefined) return party?.lines === undefined ? [] : [named('lines', party.lines)];
-  const { isExhaustive, seed, ...shares } = party.search;
+  const { isExhaustive, seed, bounds = [], ...shares } = party.search;
   return [
     named('model', isExhaustive ? 'searched whole' : 'too large to search, so tested on seeded runs'),
+    ...(bounds.length === 0 ? [] : [named('bounds', bounds.map(({ name }) => name).join(', '))]),
     named('seed', seed),
     named('tests', party.tests),
     ...(['states', 'transitions', 'pairs'] as const).flatMap((what) => playedOf(`${what} covered`, ...shares[what])),

@@ -7,7 +7,7 @@ import { outcomeOf } from '../explanation/index.ts';
 import type { Paint } from '../paint.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { indented, labelled, packed, wrapped } from './layout.ts';
-import { partyFacts } from './party.ts';
+import { partyCaveats, partyFacts } from './party.ts';
 
 const REPLAYED = { held: 'FIXED', violated: 'STILL FAILS', inconclusive: 'DIVERGED' } as const;
 
@@ -53,7 +53,7 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
   const isReplay = (search ?? party)?.isReplay ?? (cases.length === 0 && random?.kept === 1 && random.requested === 0);
   const caveats = [
     ...(warned === 0 ? [] : [`${counted(warned, 'case has', 'cases have')} a warning`]),
-    ...(party?.search?.isExhaustive === false ? ['the model was too large to cover'] : []),
+    ...(party === undefined ? [] : partyCaveats(party, conclusionOf(checks) === 'held')),
   ];
   const caveat = caveats.length === 0 ? undefined : `but ${caveats.join(', and ')}`;
   const beside = isReplay ? REPLAYED[conclusionOf(checks)] : caveat;

@@ -19,14 +19,24 @@ export function partyFacts({ target, sink, requirements }: ConformanceResult, pa
     ['Model', `${requirements}${asEach}${search === undefined ? '' : `; ${searchText(search)}`}`, 'always'],
   ];
   if (search === undefined) return facts;
+  const { bounds = [] } = search;
   const share = ([covered, total]: readonly [number, number], what: string): string =>
     `${grouped(covered)} of ${counted(total, what)}`;
   const shares = [share(search.states, 'state'), share(search.transitions, 'transition'), share(search.pairs, 'pair')];
   return [
     ...facts,
     ['Covered', `${shares.join(', ')}${search.isExhaustive ? '' : ', of those that were found'}`, 'always'],
+    ...(bounds.length === 0 ? [] : [['Bounds', bounds.map(({ name }) => name).join(', '), 'always'] as const]),
     ['Tests', `${grouped(tests)} passed, with ${counted(events, 'event')}; seed ${search.seed}`],
   ];
+}
+
+/** For the last line of a report. */
+export function partyCaveats({ search }: Party, hasPassed: boolean): readonly string[] {
+  if (search === undefined) return [];
+  if (!search.isExhaustive) return ['the model was too large to cover'];
+  const { bounds = [] } = search;
+  return hasPassed && bounds.length > 0 ? ["only within the model's bounds"] : [];
 }
 
 function searchText({ isExhaustive, systemStates, seededRuns }: NonNullable<Party['search']>): string {

@@ -4,7 +4,7 @@ import type { PartyEvent } from '../../model/system/model.ts';
 import { type Difference, focused } from './difference.ts';
 import { comparedText, fromJsonForm, toJsonForm } from './json-form.ts';
 import { messageDifferences, messagesText } from './messages.ts';
-import { type Expected, ModelParty, type ModelPromise, type PartyMachine } from './model-party.ts';
+import { type Disabled, type Expected, ModelParty, type ModelPromise, type PartyMachine } from './model-party.ts';
 import { Pending } from './pending.ts';
 import { ReportedState } from './state.ts';
 import { isRejection, type ModelTimer, type Stimulus, stimulusText } from './stimulus.ts';
@@ -27,6 +27,8 @@ export interface ComparedStep {
   /** What the model does. */
   readonly reaction: string;
   readonly differences: readonly Difference[];
+  /** Why the model takes no transition here, if it takes none. */
+  readonly disabled?: Disabled | undefined;
 }
 
 type StartOf<Kind extends 'timers' | 'invokes'> = NonNullable<NonNullable<Response[Kind]>['start']>[number];
@@ -123,17 +125,19 @@ export class Comparison {
       happened: stimulusText(stimulus, id, this.machine.nameOf),
       reaction: '',
       differences: [],
+      disabled: this.party.disabled(stimulus),
     };
   }
 
   /** Throws `SystemRefused` if the machine throws. */
   take(stimulus: Stimulus, response: Response): ComparedStep {
     const { timers, promises } = this;
+    const step = this.unanswered(stimulus);
     const ended = this.party.endedBy(stimulus);
     for (const pending of [timers, promises]) pending.end(ended);
     const expected = this.party.take(stimulus);
     if (stimulus.kind === 'restart' || expected.hasEnded) for (const pending of [timers, promises]) pending.clear();
-    return { ...this.unanswered(stimulus), ...this.compared(expected, response) };
+    return { ...step, ...this.compared(expected, response) };
   }
 
   /** In a log, a timer may fire or a promise may end just after it was cancelled. The machine does nothing then. */

@@ -1,4 +1,5 @@
 /** One party's machine, taken through stimuli one by one. It says what a program must do at each of them. */
+import { handlingOf } from '../../model/system/active-handlers.ts';
 import { nodesOf } from '../../model/system/chart.ts';
 import { dataText, NotData } from '../../model/system/data.ts';
 import type { RoleDefinition } from '../../model/system/definition.ts';
@@ -30,6 +31,9 @@ export interface Expected {
   readonly hasEnded: boolean;
   readonly state: Pick<StateView, 'name' | 'value' | 'context'>;
 }
+
+/** Why a machine takes no transition for an event. */
+export type Disabled = 'by a guard' | 'in this state';
 
 /** Who a party is, and who the others are. `input` is data, and not yet in its JSON form. */
 export interface Seat {
@@ -116,12 +120,14 @@ export class ModelParty {
   /** The oldest first. */
   timers: readonly ModelTimer[] = [];
   promises: readonly ModelPromise[] = [];
+  private readonly chart: RoleDefinition['machine'];
   private readonly keepsState: boolean;
   private state: unknown;
   hasEnded = false;
 
-  constructor(machine: PartyMachine, { durable = [] }: RoleDefinition) {
+  constructor(machine: PartyMachine, { machine: chart, durable = [] }: RoleDefinition) {
     this.machine = machine;
+    this.chart = chart;
     this.keepsState = durable === true || durable.includes('$state');
   }
 
@@ -133,16 +139,25 @@ export class ModelParty {
     return this.timers.find((each) => each === stimulus.timer) ?? this.timers.find((each) => timerKey(each) === key);
   }
 
+  /** Undefined if the machine would take the stimulus now, or let it wait. */
+  disabled(stimulus: Stimulus): Disabled | undefined {
+    const { behaviour } = this.machine;
+    const event = stimulus.kind === 'timer' ? stimulus.timer.event : 'event' in stimulus ? stimulus.event : undefined;
+    if (event === undefined || this.machine.reaction(this.state, stimulus) !== undefined) return undefined;
+    if (this.waits(stimulus)) return undefined;
+    const handling = handlingOf(this.chart, behaviour.view(this.state).value, event.type);
+    return handling === 'guarded' ? 'by a guard' : 'in this state';
+  }
+
   /** Throws `SystemRefused` if the machine throws. */
   take(stimulus: Stimulus): Expected {
-    const { behaviour } = this.machine;
     const isRestart = stimulus.kind === 'restart';
     const ended = this.endedBy(stimulus);
     const timersBefore = isRestart ? [] : this.timers.filter((each) => each !== ended);
     const promisesBefore = isRestart ? [] : this.promises.filter((each) => each !== ended);
     /** A crash has ended the calls, so a machine that resumes makes them again, as XState does. */
     const resumed = isRestart && this.keepsState ? this.promises.map((each) => ({ ...each })) : [];
-    const waits = stimulus.kind === 'message' && behaviour.defers?.(this.state, stimulus.event) === true;
+    const waits = this.waits(stimulus);
     const reaction = waits ? undefined : this.machine.reaction(this.state, stimulus);
     if (reaction !== undefined) {
       this.state = reaction.state;
@@ -167,6 +182,10 @@ export class ModelParty {
     const none = { started: [], stopped: [] };
     const state = this.machine.behaviour.view(this.state);
     return { sends: [], timers: none, promises: none, waits: false, hasEnded: this.hasEnded, state };
+  }
+
+  private waits(stimulus: Stimulus): boolean {
+    return stimulus.kind === 'message' && this.machine.behaviour.defers?.(this.state, stimulus.event) === true;
   }
 
   private beginsAnew({ kind }: Stimulus): boolean {

@@ -1,5 +1,6 @@
 /** Fills the graph of a system's states: all of it if that is small enough, and else its beginning and seeded runs. */
-import type { SystemDefinition } from '../../model/system/definition.ts';
+import { handlingOf } from '../../model/system/active-handlers.ts';
+import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
 import { GrowsWithoutEnd, OrderMatters, SystemRefused, usualCapacity } from '../../model/system/model.ts';
 import { systemModel } from '../../model/system/system-model.ts';
 import { type Choices, SeededChoices } from '../run/choices.ts';
@@ -63,7 +64,9 @@ function newGraph(definition: SystemDefinition, role: string, capacity: number):
   const roles = { ...definition.roles, [role]: { ...definition.roles[role], atomic: true } };
   const model = systemModel({ ...definition, roles } as SystemDefinition, 'system', true);
   if (!model.ok) throw new SystemRefused(model.problems[0]?.reason ?? '');
-  return new StateGraph(model.value, role, capacity);
+  return new StateGraph(model.value, role, capacity, (name, value, eventType) =>
+    handlingOf((roles[name] as RoleDefinition).machine, value, eventType),
+  );
 }
 
 function searchBreadthFirst(

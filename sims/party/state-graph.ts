@@ -1,6 +1,6 @@
 /**
  * The reachable states of a system, with the steps of one role marked. It is searched without symmetry, which would hide the steps
- * of all parties but one. This is the only file here that uses the engine.
+ * of all parties but one.
  */
 import { endedBy } from '../../model/system/invocations.ts';
 import type { Happening, Model, PartyEvent, PartyView, World } from '../../model/system/model.ts';
@@ -10,6 +10,7 @@ import { CUT, Space } from '../generic-engine/space.ts';
 import type { Step } from '../generic-engine/steps.ts';
 import { NO_MONITORS } from '../generic-engine/system.ts';
 import type { Tables } from '../generic-engine/tables.ts';
+import { type HandlingOf, HeldEvents } from './held-events.ts';
 import { type Stimulus, stimulusKey } from './stimulus.ts';
 
 /** A party of the role, in one of its states, takes one stimulus. */
@@ -32,8 +33,7 @@ export class StateGraph {
   readonly transitions: Transition[] = [];
   /** By state, once it is expanded: for each step, the state that it leads to and its transition or SILENT. State 0 is the first. */
   readonly edges: (Int32Array | undefined)[] = [];
-  /** Some step was left out, because it leaves the model's bound `within`. */
-  leavesWithin = false;
+  readonly held: HeldEvents;
   private readonly space: Space;
   private readonly tables: Tables;
   /** The engine's numbers of the role's parties. */
@@ -49,11 +49,12 @@ export class StateGraph {
   /** By step, and by the standing of its party: whether the network has had room for it in some state. */
   private readonly hadRoom = new Map<Step, Map<number, boolean>>();
 
-  constructor(model: Model, role: string, capacity: number) {
+  constructor(model: Model, role: string, capacity: number, handlingOf: HandlingOf) {
     const compiled = new CompiledModel(model, NO_MONITORS);
     const { tables } = compiled;
     this.tables = tables;
     this.space = new Space(compiled, { isExact: false, symmetry: false, capacity });
+    this.held = new HeldEvents(this.space, handlingOf);
     this.own = model.parties.flatMap((each, party) => (each.role === role ? party : []));
     this.happenings = model.parties.map(({ id }) =>
       model.happenings.flatMap((each) =>
@@ -107,13 +108,14 @@ export class StateGraph {
     space.count = 0;
     space.expand(state);
     const standings = space.standingsOf(state).slice();
+    this.held.noteConditions(standings);
     const taken: { readonly step: Step; readonly target: number }[] = [];
     for (let index = 0; index < space.count; index++) {
       const step = space.steps[index] as Step;
       const successor = space.states.subarray(index * space.width, (index + 1) * space.width);
       const isCut = space.results[index] === CUT;
       if (isCut && space.conditions.within?.holds(space.standingsOf(successor)) === false) {
-        this.leavesWithin = true;
+        this.held.noteBeyondWithin(step, standings);
         continue;
       }
       this.noteRoom(step, standings[step.party] as number, !isCut);

@@ -168,10 +168,15 @@ describe('a run is no plain pass', () => {
   });
 });
 
-test('a pass says that the bound of the model has left steps out', async () => {
+test('a pass says which bounds of the model have left steps out', async () => {
   const unseenOf = async (role: Role) => (await testChanged(role, (each) => each)).result.unseen;
-  expect(await unseenOf(LOCK)).toEqual([expect.stringContaining('`within`')]);
-  expect(await unseenOf(BANK)).toEqual([]);
+  expect(await unseenOf(LOCK)).toEqual([
+    expect.stringContaining('`within`'),
+    expect.stringContaining('more than 3 RELEASE'),
+    expect.stringContaining('more than 1 crash of lock'),
+    expect.stringContaining('another number of parties of client than 2'),
+  ]);
+  expect(await unseenOf(BANK)).toEqual(['more than 1 crash of bank in one run (faults.crash.bank)']);
 });
 
 test.each<readonly [PartyOptions, RegExp]>([
