@@ -76,12 +76,15 @@ function newChecksOf(report: Report): readonly Check[] {
     case 'matrix':
       return matrixChecks(report.result);
     case 'proof':
-      return orNothing(
-        'properties',
-        report.result.draft,
-        'the draft claims nothing that can be proved',
-        proofChecks(report.result),
-      );
+      return [
+        ...orNothing(
+          'properties',
+          report.result.draft,
+          'the draft claims nothing that can be proved',
+          proofChecks(report.result),
+        ),
+        ...uncheckedChecks(report.result),
+      ];
     case 'findings':
       return findingsChecks(report.result);
   }
@@ -267,7 +270,28 @@ function verificationChecks(result: VerificationResult): readonly Check[] {
     why: bounded === null ? `complete: ${counted(result.states, 'state')}` : `bounded: ${bounded}`,
     shows: [],
   };
-  return [...orNothing('properties', draft, 'no required property was judged', checks), whole];
+  return [
+    ...orNothing('properties', draft, 'no required property was judged', checks),
+    whole,
+    ...uncheckedChecks(result),
+  ];
+}
+
+/** A handler that can never be triggered was not checked, so the run is inconclusive. Without one there is no such check. */
+function uncheckedChecks({ draft, unchecked = [] }: Pick<VerificationResult, 'draft' | 'unchecked'>): readonly Check[] {
+  if (unchecked.length === 0) return [];
+  const name = 'every handler can be triggered';
+  return [
+    {
+      suite: 'properties',
+      subject: draft,
+      name,
+      required: true,
+      verdict: 'not judged',
+      why: unchecked.join('. '),
+      shows: [],
+    },
+  ];
 }
 
 /** The list itself; if it has no required check, with an additional check that was not exercised. */

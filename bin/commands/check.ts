@@ -3,7 +3,7 @@ import { Command, Option } from 'commander';
 import { SWITCHES } from '../../model/composite/switches.ts';
 import { type CheckOptions, check } from '../../runs/library/check.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
-import { type Reporting, withReporting } from '../options/shared-options.ts';
+import { type Reporting, setOption, withReporting } from '../options/shared-options.ts';
 import { asCommand, show } from '../output/conclude.ts';
 
 export function checkCommand(): Command {
@@ -20,7 +20,8 @@ export function checkCommand(): Command {
       text.split(',').map((each) => each.trim()),
     )
     .option('--rogue-coordinator', 'do not require what only an honest coordinator keeps')
-    .option('--system <file>', 'the file is the log of a party of this system: compare each line with its machine');
+    .option('--system <file>', 'the file is the log of a party of this system: compare each line with its machine')
+    .addOption(setOption());
   return withReporting(command)
     .addHelpText(
       'after',
@@ -50,6 +51,7 @@ Examples:
     .action(async (trace: string, options: CheckOptions & Reporting & { readonly system?: string }) => {
       const all = { ...options, ...asCommand(), name: 'standard input' };
       const input = trace === '-' ? process.stdin : trace;
+      if (options.system === undefined) refuseIdle(options, 'a trace', (name) => name === 'set');
       if (options.system === undefined) return void show(await check(input, all), options);
       refuseIdle(options, 'the log of a party', (name) => /^(trust|draft|require|rogueCoordinator)$/.test(name));
       const { checkPartyLog } = await import('../../runs/library/party-log.ts');

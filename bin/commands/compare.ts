@@ -8,6 +8,7 @@ import { comparisonText, withOptions } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
+import { nameWith, type SettingOptions } from '../../runs/inputs/settings.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
@@ -22,14 +23,14 @@ import { defaultFaults } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../sims/workers/jobs.ts';
-import { type Reporting, typed, withReporting, withWorkers } from '../options/shared-options.ts';
+import { type Reporting, setOption, typed, withReporting, withWorkers } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';
 import { comparedSystems, compareSystems } from './compare-systems.ts';
 import { comparedFamilies } from './compared-families.ts';
 
-interface CompareOptions extends Reporting, WorkerOptions {
+interface CompareOptions extends Reporting, WorkerOptions, SettingOptions {
   readonly children?: string;
   readonly on?: string;
   readonly maxStates: string;
@@ -43,6 +44,7 @@ export function compareCommand(): Command {
     .argument('<a>', 'the baseline, a draft or your own system: a name, a file, or a file in git (my-draft.ts@HEAD~1)')
     .argument('<b>', 'the changed one')
     .option('--children <n>', 'required children of a composite; 2 by default')
+    .addOption(setOption())
     .option('--on <file>', 'for drafts of the gate or of sagas: your task or workflow, instead of one of each kind')
     .option(
       '--max-states <n>',
@@ -118,9 +120,10 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
-  const systems = comparedSystems(a, b, given);
+  const systems = comparedSystems(nameWith(a, given.set), nameWith(b, given.set), given);
   if (systems !== undefined)
     return compareSystems(systems, given.maxStates === undefined ? undefined : mostStates, options);
+  refuseIdle(given, 'drafts', (option) => option === 'set');
   const { drafts, plan, search, provables } = comparisonOf(a, b, children, options);
   const files = [
     ...[b, a].flatMap((draft) => filesOfOptions({ draft })),

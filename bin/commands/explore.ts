@@ -106,7 +106,7 @@ async function explore(file: string, options: ExploreOptions, command: Command):
 
 /** A failure file comes from anywhere: code that it names is never run without being asked for. */
 function systemOf(recorded: string, kind: SystemKind['name'], asked: string | undefined): Parsed<System> {
-  if (asked !== undefined) return parsed(systemFrom(asked, kind));
+  if (asked !== undefined) return parsed(systemFrom(asked, kind, undefined, [], recorded));
   if (!isDraftFile(recorded)) return systemNamed(recorded);
   return refused('/draft', `it was found in the draft file ${recorded}`, `name it: --draft ${recorded}`);
 }

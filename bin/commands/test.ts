@@ -11,7 +11,7 @@ import { refuseIdle } from '../../runs/library/given.ts';
 import { ROLE_NAMES } from '../../runs/library/target.ts';
 import { DEFAULT_TESTER, type Tester, testerNamed } from '../../runs/library/testers.ts';
 import { roleIn } from '../options/role.ts';
-import { type Reporting, withReporting } from '../options/shared-options.ts';
+import { type Reporting, setOption, withReporting } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
 import { note } from '../output/terminal.ts';
 import { helpFor } from './test-help.ts';
@@ -69,6 +69,7 @@ export function testCommand(): Command {
     .option('--workflow <file>', 'for a saga: search the steps of this workflow document')
     .optionsGroup('For a party:')
     .option('--system <file>', 'the system that is its model')
+    .addOption(setOption())
     .option('--as <role>', 'the role of that system which the target implements')
     .option('--max-states <n>', `a larger model is tested on seeded runs (default: ${DEFAULT_MAX_STATES})`)
     .optionsGroup('For effects:')

@@ -10,7 +10,7 @@ import {
 } from '../../runs/library/verify.ts';
 import { SAGA_MISHAPS } from '../../sims/systems/saga/bounds.ts';
 import { ALLOWANCE_HELP, withExploration } from '../options/exploration-options.ts';
-import { type Reporting, typed, withReporting } from '../options/shared-options.ts';
+import { type Reporting, setOption, typed, withReporting } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
 
 export function verifyCommand(): Command {
@@ -19,7 +19,8 @@ export function verifyCommand(): Command {
       '[file]',
       'composite document, delegated task (*.task.json), workflow (*.workflow.json) or your system (*.ts); default: the strict example',
     )
-    .option('--draft <name>', 'reference or published, then +switch=value or +M-nn; or a file', 'reference');
+    .option('--draft <name>', 'reference or published, then +switch=value or +M-nn; or a file', 'reference')
+    .addOption(setOption());
   const command = withExploration(subject, DEFAULTS.allow)
     .addOption(
       new Option(
@@ -36,6 +37,7 @@ export function verifyCommand(): Command {
     .option('--no-packing', 'use a whole word for every number of a state')
     .option('--liveness', 'judge within these bounds whether the act always closes (for 1 or 2 children)')
     .option('--no-closure', 'do not judge whether the act always closes')
+    .option('--deadlock', 'for your own system: fail if a party may wait for ever (default: a warning)')
     .option('--runs <n>', 'seeded runs for properties that need a clock or the end of a run', DEFAULTS.runs)
     .option('--without <ids>', 'drop assumptions of Theorem 2: A5, A6, A7, joined by commas');
   return withReporting(command)

@@ -1,7 +1,7 @@
 /** The options that `finality sim` and `finality campaign enqueue` share. */
 import type { Command } from 'commander';
 import { SIMULATE_DEFAULTS as DEFAULTS } from '../../runs/library/simulate.ts';
-import { DRAFT } from './shared-options.ts';
+import { DRAFT, setOption } from './shared-options.ts';
 
 export function withPlanOptions(command: Command): Command {
   return command
@@ -17,6 +17,7 @@ export function withPlanOptions(command: Command): Command {
       DEFAULTS.faults,
     )
     .option('--draft <name>', DRAFT, 'reference')
+    .addOption(setOption())
     .option('--minimum <n>', 'a property counts as passed only if the runs exercised it this often', DEFAULTS.minimum)
     .option('--despite-lint', 'go on if the lint refuses the document')
     .option('--corpus <folder>', 'first replay the failure files in this folder; each must pass now');

@@ -26,6 +26,12 @@ export const withWorkers = (command: Command): Command =>
 export const withResume = (command: Command): Command =>
   command.option('--resume', 'continue a run with the same options that was killed');
 
+/** It may be given several times. */
+export const setOption = (): Option =>
+  new Option('--set <name=value>', 'a parameter of your system, such as nodes=4; repeat it for several').argParser(
+    (setting: string, earlier: readonly string[] = []) => [...earlier, setting],
+  );
+
 export const DRAFT = 'reference or published, followed by +switch=value or +M-nn; or a draft file';
 
 /** The options that were typed, without the defaults that the help shows: the library has those. */

@@ -67,6 +67,7 @@ export const choreography = (needed: number) =>
         input: (index) => index + 1,
         spontaneous: [{ type: 'ACT' }],
         faults: [{ type: 'REFUSE' }],
+        ends: ['done', 'clear'],
       },
       projection: { machine: projection, input: () => needed },
     },

@@ -111,6 +111,8 @@ export const paxosCommit = (quorum: number, acceptors = 3) =>
         count: 2,
         input: (ballot) => ({ ballot, quorum }),
         spontaneous: [{ type: 'TAKE_OVER' }],
+        // A leader whose ballot is overtaken never learns the outcome.
+        ends: ['learning', 'done'],
       },
     },
     network: { repeats: true },

@@ -60,7 +60,12 @@ export const sharedBudget = (byTask: boolean) =>
         spontaneous: [{ type: 'NEXT' }],
         faults: [{ type: 'REVOKE' }],
       },
-      task: { machine: task, count: TASKS, spontaneous: [{ type: 'SPEND' }] },
+      task: {
+        machine: task,
+        count: TASKS,
+        spontaneous: [{ type: 'SPEND' }],
+        ends: ['unknown', 'spent', 'compensated'],
+      },
     },
     network: { repeats: true },
     properties: {

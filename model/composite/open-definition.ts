@@ -35,7 +35,12 @@ export interface OpenDefinition<Roles extends RoleMachines = Record<never, never
 const times = z.record(z.string(), z.int().min(0).max(100)).optional();
 
 const schema = z.looseObject({
-  roles: rolesSchema.optional(),
+  roles: rolesSchema
+    .refine(
+      (roles) => Object.values(roles).every(({ ends }) => ends === undefined),
+      'only a system is checked for deadlocks, so a role of a draft has no `ends`',
+    )
+    .optional(),
   network: members({
     order: z.enum(['none', 'fifo']).optional(),
     loses: z.boolean().optional(),

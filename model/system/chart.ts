@@ -65,6 +65,15 @@ export const actionOf = (machine: AnyStateMachine, reference: unknown): BuiltIn 
 const guardNames = (guard: unknown): readonly string[] =>
   typeof guard === 'function' ? ((guard as BuiltIn).guards ?? []).flatMap(guardNames) : [nameOf(guard) ?? []].flat();
 
+/** The code of a guard, and of the guards that it names or combines. */
+export function guardSourceOf(machine: AnyStateMachine, guard: unknown): string {
+  const name = nameOf(guard ?? undefined);
+  const written: unknown = name === undefined ? guard : machine.implementations.guards[name];
+  if (typeof written !== 'function') return '';
+  const { guards } = written as BuiltIn;
+  return guards === undefined ? String(written) : guards.map((each) => guardSourceOf(machine, each)).join('\n');
+}
+
 const OF_ACTORS: Readonly<Record<string, string>> = {
   'xstate.sendTo': 'sendTo()',
   'xstate.spawnChild': 'spawnChild()',
@@ -112,6 +121,23 @@ export class Chart {
 
   hears(type: string): boolean {
     return this.handlers.has(type) || [...this.handlers.keys()].some((handler) => isHandledBy(handler, type));
+  }
+
+  /** The code of all its guards. */
+  get guardSource(): string {
+    const transitions = this.nodes.flatMap(transitionsOf);
+    return transitions.map(({ guard }) => guardSourceOf(this.machine, guard)).join('\n');
+  }
+
+  /** The values and functions that stand behind this field in an `assign({ … })`. */
+  valuesAssignedTo(field: string): readonly unknown[] {
+    const assignments = this.actions.map(({ assignment }) => Object(assignment));
+    return assignments.filter((each) => Object.hasOwn(each, field)).map((each) => each[field]);
+  }
+
+  maySendOnEntry({ entry }: AnyStateNode): boolean {
+    const actions = entry.map((reference) => actionOf(this.machine, reference));
+    return actions.some((action) => action?.sends !== undefined || action?.collect !== undefined);
   }
 
   /** Why the machine cannot be run: XState passes over most of these in silence. */

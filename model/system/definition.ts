@@ -1,5 +1,6 @@
 /** A system of one's own: any roles, each an XState machine; a network; faults; and properties as functions. */
 import type { AnyStateMachine, ContextFrom, EventFromLogic, InputFrom, SnapshotFrom } from 'xstate';
+import { builtWith, type ParameterValues } from './parameters.ts';
 
 /** A party as a property sees it. */
 export type PartyState<Machine extends AnyStateMachine> = Pick<
@@ -22,10 +23,14 @@ export type SystemState<Roles extends Machines> = {
 /** The party to which an event is about to happen. `index` counts from 0. */
 type Self<Machine extends AnyStateMachine> = PartyState<Machine> & { readonly index: number };
 
-/** An event, or an event that waits for a condition on all parties, as a failure detector does. */
+/** An event, or an event that waits for a condition. `readsOthers` says that this may read other parties, as a failure detector does. */
 type Happens<Machine extends AnyStateMachine, State> =
   | EventFromLogic<Machine>
-  | { readonly event: EventFromLogic<Machine>; when(state: State, self: Self<Machine>): boolean };
+  | {
+      readonly event: EventFromLogic<Machine>;
+      when(state: State, self: Self<Machine>): boolean;
+      readonly readsOthers?: true;
+    };
 
 export interface RoleDefinition<Machine extends AnyStateMachine = AnyStateMachine, State = never> {
   /** The XState machine that each party of this role runs. */
@@ -58,6 +63,11 @@ export interface RoleDefinition<Machine extends AnyStateMachine = AnyStateMachin
   readonly spontaneous?: readonly Happens<Machine, State>[];
   /** Events that may happen, and never have to, such as `[{ type: 'REFUSE' }]`. */
   readonly faults?: readonly Happens<Machine, State>[];
+  /**
+   * The states in which a party may stay for ever without being in a deadlock, as in `['idle', 'done.paid']`, or a condition
+   * `(self) => …` for them. Final states always count.
+   */
+  readonly ends?: readonly string[] | ((self: NoInfer<Self<Machine>>) => boolean);
 }
 
 /** It can be called like its condition, which is also what lets TypeScript infer the state inside `defineSystem`. */
@@ -110,6 +120,8 @@ export interface SystemDefinition<Roles extends Machines = Machines> {
   };
   /** A condition on all parties that bounds the system. States in which it is false are left out. */
   readonly within?: (state: NoInfer<SystemState<Roles>>) => boolean;
+  /** The events whose handlers are never triggered on purpose, by role, as in `{ bank: ['RESTART'] }`. */
+  readonly unreachable?: { readonly [Role in keyof NoInfer<Roles>]?: readonly string[] };
   /** The properties to check, by their names. */
   readonly properties: Readonly<Record<string, SystemProperty<NoInfer<SystemState<Roles>>>>>;
 }
@@ -117,6 +129,15 @@ export interface SystemDefinition<Roles extends Machines = Machines> {
 /** Keeps a definition checked where it is written. */
 export const defineSystem = <Roles extends Machines>(definition: SystemDefinition<Roles>): SystemDefinition<Roles> =>
   definition;
+
+/** A parameter whose default is `3` or `true` may have any number or boolean. */
+type Widened<Defaults> = { readonly [Name in keyof Defaults]: Defaults[Name] extends boolean ? boolean : number };
+
+/** A system with parameters, which `--set nodes=4` changes. `build` gets their values, and returns what `defineSystem` returns. */
+export const withParameters = <Defaults extends ParameterValues, Definition extends { readonly roles: object }>(
+  defaults: Defaults,
+  build: (values: Widened<Defaults>) => Definition,
+): Definition => builtWith(defaults, build as (values: ParameterValues) => Definition) as Definition;
 
 type Holds<State> = (state: State) => boolean;
 

@@ -1,8 +1,10 @@
 /** An invoked promise is never run. It ends with an output or an error that its role declares, as an event of the party. */
+
 import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode } from 'xstate';
 import { nearestText } from '../nearest-name.ts';
 import { dataText } from './data.ts';
 import type { RoleDefinition } from './definition.ts';
+import { ANY_ERROR, errorsFor, mayMissBranch } from './guarded-errors.ts';
 import { type PartyEvent, SystemRefused } from './model.ts';
 
 export interface Ending {
@@ -11,9 +13,9 @@ export interface Ending {
   readonly actor: string;
   readonly event: PartyEvent;
   readonly isError: boolean;
+  /** Its error is made up from what the guards compare it with. */
+  readonly isGuessed: boolean;
 }
-
-const ANY_ERROR = { name: 'Error', message: 'it failed' };
 
 /** Only the logic of `fromPromise` is done once it hears that its promise has resolved. */
 function isPromise(logic: unknown): boolean {
@@ -48,13 +50,15 @@ export function endingsOf(
         );
       if (onSnapshot !== undefined) throw new SystemRefused(`${role}: ${place} has onSnapshot: use onDone and onError`);
       known.push(...names);
-      const { outputs, errors = [ANY_ERROR] } = declared === undefined ? {} : (invokes[declared] ?? {});
+      const { outputs, errors: listed } = declared === undefined ? {} : (invokes[declared] ?? {});
+      const errors = listed ?? errorsFor(machine, `xstate.error.actor.${actor}`);
       const label = `${names.length > 1 ? names[0] : 'the promise'}${node.invoke.length > 1 ? ` #${index + 1}` : ''} of ${place}`;
       const ending = (kind: 'done' | 'error', how: string, data: object): Ending => ({
         name: `${label} ${how}`,
         actor,
         event: { type: `xstate.${kind}.actor.${actor}`, actorId: actor, ...data },
         isError: kind === 'error',
+        isGuessed: kind === 'error' && listed === undefined && errors.length > 1,
       });
       return [
         ...(outputs?.map((output) => ending('done', `gives ${dataText(output)}`, { output })) ?? [
@@ -73,19 +77,17 @@ export function endingsOf(
   );
 }
 
-/** One error stands for all if the role lists none. That covers every error only if no guard looks at it. */
+/** If the role lists no errors, a few stand for all. That is refused unless they are known to take every branch of `onError`. */
 export function refuseGuardOnUnlistedError(
   machine: AnyStateMachine,
   snapshot: AnyMachineSnapshot,
   event: PartyEvent,
 ): void {
   if (!('error' in event) || dataText(event.error) !== dataText(ANY_ERROR)) return;
-  const get = (): never => {
+  if (mayMissBranch(machine, snapshot, event))
     throw new TypeError(
       'a guard reads the error of a promise: list what it may be, in `invokes: { NAME: { errors: […] } }` of the role',
     );
-  };
-  machine.getTransitionData(snapshot, Object.defineProperty({ ...event }, 'error', { get }));
 }
 
 /** The actor whose end this event is. */

@@ -1,7 +1,9 @@
 /** An XState machine as the behaviour of one party. */
+
 import type { AnyMachineSnapshot } from 'xstate';
 import { AFTER, type MachineParty, outputsOf, skippedAction } from './action-outputs.ts';
 import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from './chart.ts';
+import { ConstantObjects } from './constant-objects.ts';
 import { dataText, eventText, otherOrders, renamed, reorderedFields, sealed } from './data.ts';
 import { endedBy, refuseGuardOnUnlistedError } from './invocations.ts';
 import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from './model.ts';
@@ -53,6 +55,7 @@ export class MachineBehaviour implements Behaviour<State> {
   private readonly party: MachineParty;
   private readonly played: PlayedMachine;
   private readonly checks: ReactionChecks;
+  private readonly constants: ConstantObjects;
   private readonly known = new Map<string, State>();
   private readonly events = new WeakMap<PartyEvent, { readonly given: PartyEvent; readonly orders: number }>();
   private first: Reaction<State> | undefined;
@@ -64,6 +67,7 @@ export class MachineBehaviour implements Behaviour<State> {
     this.party = party;
     this.played = new PlayedMachine(party.chart.machine, party.id, party.input, party.atomic === false);
     this.checks = new ReactionChecks(party.seen);
+    this.constants = new ConstantObjects(party.chart, this.played.firstContext);
     party.seen.reached.push(this.played.reached);
     party.seen.fields.beginsWith(this.played.firstContext);
   }
@@ -296,7 +300,10 @@ export class MachineBehaviour implements Behaviour<State> {
     else seen.fields.checkAssigned(given.context);
     for (const node of given._nodes) seen.rested.add(node.id);
     const context = Object.fromEntries(
-      Object.entries(given.context).map(([field, value]) => [field, sealed(value, keepsOrder)]),
+      Object.entries(given.context).map(([field, value]) => [
+        field,
+        this.constants.originalOf(field, value) ?? sealed(value, keepsOrder),
+      ]),
     );
     const snapshot = { ...given, context: this.guarded(context) };
     const state = {
@@ -310,6 +317,7 @@ export class MachineBehaviour implements Behaviour<State> {
       orders: this.ordersOf(context) + Number(this.hasOrderedFields(context)),
       originals: hasObjects(context) ? given.context : undefined,
       ...(isUnstarted && { isUnstarted }),
+      ...(this.first === undefined && { hasTrueOriginals: true as const }),
     };
     this.known.set(key, state);
     return state;

@@ -66,6 +66,8 @@ export interface StateView {
   readonly context: Readonly<Record<string, unknown>>;
   /** For a party that keeps track of its own crashes. */
   readonly isDown?: boolean;
+  /** The machine has stopped with an error. */
+  readonly hasFailed?: boolean;
   /** The context in other orders of its Sets and keys, if it stands for such. */
   readonly reordered?: () => readonly StateView['context'][];
   /** The context with the objects that the machine itself has made, if it has objects. */
@@ -97,6 +99,20 @@ export interface Behaviour<State = unknown> {
   coverage?(): Readonly<Record<'states' | 'transitions', ReadonlyMap<string, boolean>>>;
 }
 
+/**
+ * What it means if a party stays in a state for ever. `idle`: it is a server between two requests. `unknown`: its machine has no
+ * states that tell.
+ */
+export type Rest = 'finished' | 'idle' | 'waiting' | 'unknown';
+
+export interface Ends {
+  restOf(view: StateView): Rest;
+  /** False if `restOf` is always `unknown`. */
+  readonly isKnown: boolean;
+  /** Where this holds, the party has finished, whatever `restOf` says. */
+  readonly isProper?: PartyCondition;
+}
+
 export interface Party {
   /** `acceptor 2`, or the name of the role if it has one party. */
   readonly id: string;
@@ -108,6 +124,8 @@ export interface Party {
   readonly host?: string;
   /** A message that it does not take waits for a state that does. */
   readonly letsMessagesWait?: boolean;
+  /** For the check of deadlocks. */
+  readonly ends?: Ends;
 }
 
 export interface PartyView extends StateView {
@@ -193,6 +211,16 @@ export interface Time {
   readonly drift: number;
 }
 
+/** A handler that no step has triggered. */
+export interface IdleHandler {
+  readonly role: string;
+  /** `waiting on ACCEPT` */
+  readonly name: string;
+  readonly event: string;
+  /** What the author has forgotten, if its event never occurs at all. */
+  readonly mistake: string | undefined;
+}
+
 export interface Model {
   readonly name: string;
   readonly parties: readonly Party[];
@@ -212,6 +240,10 @@ export interface Model {
   readonly remade?: (keepsOrder: boolean) => Model;
   /** What the steps so far have shown that a verdict does not cover. */
   readonly warnings?: () => readonly string[];
+  /** Going by the steps so far, and without those that the author has marked. */
+  readonly idleHandlers?: () => readonly IdleHandler[];
+  /** The same system with one more fault each. A model is undefined if the system is refused under that fault. */
+  readonly withFurtherFaults?: () => readonly { readonly fault: string; readonly model: () => Model | undefined }[];
   /** Why a condition cannot see what it asks for, going by the steps so far. `isPartial`: there may be other steps. */
   readonly blindSpot?: (isPartial?: boolean) => string | undefined;
 }

@@ -6,7 +6,7 @@ import { dataText } from './data.ts';
 import type { PartyEvent } from './model.ts';
 
 export const BY_IDENTITY =
-  'it compares objects by identity, which a state does not keep: compare an id or their contents';
+  'it compares objects by identity, which a state does not keep: compare an id or their contents, such as `context.card.brand === VISA.brand` in place of `context.card === VISA`';
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 

@@ -1,27 +1,35 @@
 /** The parties of roles that are XState machines, and what happens to them by itself. Every name in them is checked. */
+import type { AnyStateNode } from 'xstate';
 import { watchingAmbient } from '../machine/ambient.ts';
 import { isHandledBy } from '../machine/dead-handlers.ts';
+import { isMarked, orMark, type Unreachable, unknownMark } from '../machine/unreachable.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import type { MachineParty } from './action-outputs.ts';
 import { Chart, pathOf, RESTART } from './chart.ts';
 import { ContextFields } from './context-fields.ts';
+import type { CrashingRole } from './crash-warnings.ts';
 import { dataText, eventText, sealed } from './data.ts';
 import type { RoleDefinition, SystemDefinition } from './definition.ts';
+import { idleHandlersOf, type RoleHandlers, triggersOf } from './idle-handlers.ts';
 import { endingsOf } from './invocations.ts';
 import { MachineBehaviour } from './machine-behaviour.ts';
 import {
   type Fault,
   type Happening,
+  type IdleHandler,
   type Member,
   type Party,
   type PartyCondition,
   type PartyEvent,
   SystemRefused,
 } from './model.ts';
+import { endsOf } from './proper-ends.ts';
 import { Sightings } from './sightings.ts';
+import { notingReads, readsOthersText } from './when-reads.ts';
 
 export interface Cast {
   readonly sightings: readonly Sightings[];
+  readonly idleHandlers: () => readonly IdleHandler[];
   readonly parties: readonly Party[];
   readonly happenings: readonly Happening[];
   /** Those of `Surroundings.faults`, then those of the roles. */
@@ -38,6 +46,7 @@ export interface Surroundings {
   /** A mutant lacks a piece on purpose, so its handlers and messages need not fit together. */
   readonly isMutant?: boolean;
   readonly keepsOrder?: boolean;
+  readonly unreachable?: Unreachable | undefined;
 }
 
 type Roles = Readonly<Record<string, RoleDefinition>>;
@@ -47,31 +56,44 @@ export const idsOf = (role: string, { count }: Pick<RoleDefinition, 'count'>): r
 
 /** Throws `SystemRefused`. */
 export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
-  const { crashes = {}, others = {}, isMutant = false, keepsOrder = false } = surroundings;
+  const { crashes = {}, others = {}, isMutant = false, keepsOrder = false, unreachable } = surroundings;
   const charts = new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
   const book = new AddressBook(roles, others, isMutant ? new Map() : charts);
   const faults = [...(surroundings.faults ?? [])];
   const sightings: Sightings[] = [];
+  const handlers: RoleHandlers[] = [];
   const parties: Party[] = [];
   const happenings: Happening[] = [];
   for (const kind of ['crash', 'stop'] as const)
     for (const role of Object.keys(crashes[kind] ?? {}))
       if (!charts.has(role))
         throw new SystemRefused(`faults.${kind} names "${role}": ${nearestText(role, charts.keys())}`);
+  const mark = isMutant
+    ? undefined
+    : unknownMark(unreachable, new Map([...charts].map(([role, chart]) => [role, triggersOf(chart)])));
+  if (mark !== undefined) throw new SystemRefused(`${mark.reason}: ${mark.remedy}`);
   for (const [role, definition] of Object.entries(roles)) {
     const chart = charts.get(role) as Chart;
-    const defect = chart.defect() ?? (isMutant ? undefined : strayName(role, definition, charts, book));
+    const defect = chart.defect() ?? (isMutant ? undefined : strayName(role, definition, charts, book, unreachable));
     if (defect !== undefined) throw new SystemRefused(`${role}: ${defect}`);
+    const seen = new Sightings(role, chart.nodes, new ContextFields(role, chart, definition.optional ?? [], isMutant));
     const fault = (name: string, times?: number): number => faults.push({ name, ...(times && { times }) }) - 1;
     const listed = [...(definition.spontaneous ?? []), ...(definition.faults ?? [])].map(
       (each) => happeningOf(each).name,
     );
     /** A name leaves out the field `from`, unless that is all that tells two events apart. */
     const happening = (given: object): ReturnType<typeof happeningOf> => {
-      const { name, what, ...rest } = happeningOf(given, keepsOrder);
+      const { name, what, when } = happeningOf(given, keepsOrder);
+      const note = (other: string): void => void seen.remarks.add(readsOthersText(role, what.type, other));
+      const condition = when && { when: 'readsOthers' in given ? when : notingReads(when, role, note) };
       const isAmbiguous = 'from' in what && listed.indexOf(name) !== listed.lastIndexOf(name);
-      return { ...rest, what, name: isAmbiguous ? `${name} from ${dataText(what.from)}` : name };
+      return { ...condition, what, name: isAmbiguous ? `${name} from ${dataText(what.from)}` : name };
     };
+    const endings = endingsOf(role, definition, chart.nodes);
+    if (endings.some(({ isGuessed }) => isGuessed))
+      seen.remarks.add(
+        `a guard of ${role} reads the error of a promise, and only errors with the values that the guards name were tried: list them in \`invokes: { NAME: { errors: […] } }\` of the role`,
+      );
     const own: readonly Omit<Happening, 'party'>[] = [
       ...(definition.spontaneous ?? []).map(happening),
       ...(definition.faults ?? []).map(happening).map((each) => ({ ...each, fault: fault(`${each.name} at ${role}`) })),
@@ -79,32 +101,50 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
         const times = crashes[what]?.[role] ?? 0;
         return times === 0 ? [] : [{ name: what, what, fault: fault(`${what} of ${role}`, times) }];
       }),
-      ...endingsOf(role, definition, chart.nodes).map(({ name, actor, event, isError }) => ({
+      ...endings.map(({ name, actor, event, isError }) => ({
         name,
         what: sealed(event, keepsOrder),
         ends: actor,
         ...(isError && { fault: fault(`${name} at ${role}`) }),
       })),
     ];
-    const seen = new Sightings(role, chart.nodes, new ContextFields(role, chart, definition.optional ?? [], isMutant));
     sightings.push(seen);
+    const faultTypes = (definition.faults ?? []).map((each) => happeningOf(each).what.type);
+    const ends = endsOf(role, chart, definition.ends, faultTypes);
     const atomic = own.some(({ what }) => what === 'crash' || (what === 'stop' && definition.atomic === false))
       ? definition.atomic
       : true;
     for (const [index, id] of idsOf(role, definition).entries()) {
-      parties.push({
-        id,
-        role,
-        behaviour: behaviourOf({ id, chart, seen, atomic, keepsOrder }, index, definition, book),
-        letsMessagesWait: definition.unhandled === 'wait',
-      });
+      const behaviour = behaviourOf({ id, chart, seen, atomic, keepsOrder }, index, definition, book);
+      parties.push({ id, role, behaviour, letsMessagesWait: definition.unhandled === 'wait', ends });
+      if (own.some(({ what }) => typeof what === 'string'))
+        seen.crashing ??= crashingRole(role, chart, definition, behaviour);
       happenings.push(...own.map((each) => ({ ...each, party: id })));
     }
+    handlers.push({
+      role,
+      chart,
+      parties: parties.filter((party) => party.role === role),
+      unsent: unsentHandlers(role, definition, charts, book).handlers,
+      crashes: own.some(({ what }) => what === 'crash'),
+    });
   }
   const symmetric = Object.entries(roles)
     .filter(([, { symmetric, count = 1 }]) => symmetric === true && count > 1 && !keepsOrder)
     .map(([role, definition]) => idsOf(role, definition).map((id) => ({ parties: [id] })));
-  return { sightings, parties, happenings, faults, symmetric };
+  const idleHandlers = () => handlers.flatMap((each) => idleHandlersOf(each, unreachable));
+  return { sightings, idleHandlers, parties, happenings, faults, symmetric };
+}
+
+function crashingRole(
+  role: string,
+  chart: Chart,
+  { durable = [] }: RoleDefinition,
+  behaviour: MachineBehaviour,
+): CrashingRole {
+  const first = behaviour.view(behaviour.start().state);
+  const afterStart = { ...(first.started?.() ?? first).context };
+  return { role, chart, durable, beforeStart: { ...behaviour.firstContext }, afterStart };
 }
 
 function behaviourOf(
@@ -178,12 +218,36 @@ class AddressBook {
   }
 }
 
+/** The events that happen to a role without a message. */
+const ownEventsOf = ({ spontaneous = [], faults = [] }: RoleDefinition, chart: Chart): readonly string[] => [
+  ...[...spontaneous, ...faults].map((each) => happeningOf(each).what.type),
+  ...chart.raises,
+];
+
+/** The events that visibly come to a role, and its handlers that none of them triggers. */
+function unsentHandlers(
+  role: string,
+  definition: RoleDefinition,
+  charts: ReadonlyMap<string, Chart>,
+  book: AddressBook,
+): { readonly coming: readonly string[]; readonly handlers: readonly string[] } {
+  const chart = charts.get(role) as Chart;
+  const all = [...charts.values()];
+  const sent = all.flatMap(({ sends }) => sends).filter(({ to }) => to === undefined || book.roleOf(to) === role);
+  const coming = [...ownEventsOf(definition, chart), ...sent.map(({ message }) => message), RESTART];
+  const computed = all.flatMap((each) => each.computed);
+  const isSent = (handler: string): boolean =>
+    coming.some((type) => isHandledBy(handler, type)) || computed.some((text) => text.includes(handler));
+  return { coming, handlers: [...chart.handlers.keys()].filter((handler) => !isSent(handler)) };
+}
+
 /** A message or event that is not heard, or a handler that nothing can trigger. */
 function strayName(
   role: string,
-  { spontaneous = [], faults = [] }: RoleDefinition,
+  definition: RoleDefinition,
   charts: ReadonlyMap<string, Chart>,
   book: AddressBook,
+  unreachable: Unreachable | undefined,
 ): string | undefined {
   const chart = charts.get(role) as Chart;
   const all = [...charts.values()];
@@ -195,26 +259,19 @@ function strayName(
       return `it sends "${message}", for which no role has a handler: ${nearestText(message, heard)}`;
     }
   }
-  const own = [...[...spontaneous, ...faults].map((each) => happeningOf(each).what.type), ...chart.raises];
-  const unheard = own.find((type) => !chart.hears(type));
+  const unheard = ownEventsOf(definition, chart).find((type) => !chart.hears(type));
   if (unheard !== undefined)
     return `no state has a handler for "${unheard}": ${nearestText(unheard, chart.handlers.keys())}`;
-  const sent = all.flatMap(({ sends }) => sends).filter(({ to }) => to === undefined || book.roleOf(to) === role);
-  const coming = [...own, ...sent.map(({ message }) => message), RESTART];
-  const computed = all.flatMap((each) => each.computed);
-  for (const [handler, node] of chart.handlers) {
-    if (coming.some((type) => isHandledBy(handler, type)) || computed.some((text) => text.includes(handler))) continue;
-    /** What is sent from elsewhere, or by computed actions, is not known here; a slip of the pen shows all the same. */
-    const isOpen = book.isOpen || computed.length > 0;
-    if (
-      isOpen &&
-      misspeltName(
-        handler,
-        [...coming, ...chart.handlers.keys()].filter((each) => each !== handler),
-      ) === undefined
-    )
-      continue;
-    return `nothing sends "${handler}", for which ${pathOf(node)} has a handler, and it is not in spontaneous or faults: ${nearestText(handler, coming)}`;
-  }
-  return undefined;
+  const { coming, handlers } = unsentHandlers(role, definition, charts, book);
+  /** What is sent from elsewhere, or by computed actions, is not known here; a slip of the pen shows all the same. */
+  const isOpen = book.isOpen || all.some(({ computed }) => computed.length > 0);
+  const isSlip = (handler: string): boolean => {
+    const others = [...coming, ...chart.handlers.keys()].filter((each) => each !== handler);
+    return misspeltName(handler, others) !== undefined;
+  };
+  const stray = handlers.find((handler) => !isMarked(unreachable, role, handler) && (!isOpen || isSlip(handler)));
+  if (stray === undefined) return undefined;
+  const place = pathOf(chart.handlers.get(stray) as AnyStateNode);
+  const mark = book.isOpen ? '' : `; ${orMark(role, stray)}`;
+  return `nothing sends "${stray}", for which ${place} has a handler, and it is not in spontaneous or faults: ${nearestText(stray, coming)}${mark}`;
 }

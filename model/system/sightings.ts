@@ -1,7 +1,9 @@
 /** What the parties of one role have come upon so far, and a verdict does not cover. */
+
 import type { AnyStateNode } from 'xstate';
 import type { AmbientSource } from '../machine/ambient.ts';
 import type { ContextFields } from './context-fields.ts';
+import { type CrashingRole, crashWarnings } from './crash-warnings.ts';
 import type { Model, Network } from './model.ts';
 
 const ONLY_THE_NEWEST =
@@ -17,7 +19,7 @@ export function caveatsOf(
     .join();
   const ofNetwork = order === 'fifo' && repeats && redelivers !== true ? [ONLY_THE_NEWEST] : [];
   return {
-    warnings: () => [...all.flatMap((each) => each.warnings()), ...ofNetwork],
+    warnings: () => [...all.flatMap((each) => each.warnings(source)), ...ofNetwork],
     blindSpot: (isPartial = false) =>
       all.flatMap((each) => [...each.fields.neverAssigned(), ...each.blindSpots(source, isPartial)])[0],
   };
@@ -26,6 +28,10 @@ export function caveatsOf(
 export class Sightings {
   readonly fields: ContextFields;
   readonly plainActions = new Set<string>();
+  /** Warnings that are complete sentences already. */
+  readonly remarks = new Set<string>();
+  /** Undefined if its parties neither crash nor stop. */
+  crashing: CrashingRole | undefined;
   /** What steps have read without any sign that their results depend on it. */
   readonly ambientSources = new Set<AmbientSource>();
   /** The first step that has both written something durable and sent. */
@@ -46,7 +52,8 @@ export class Sightings {
     this.nodes = nodes;
   }
 
-  warnings(): readonly string[] {
+  /** `source`: the code of the properties. */
+  warnings(source: string): readonly string[] {
     const { role, plainActions, writesAndSends, widestSend } = this;
     const skipped = `${role} has plain actions, which were not run: ${[...plainActions].sort().join(', ')}`;
     const whole = `${role} writes and sends in one step (${writesAndSends}), and no crash fell between the two: say \`atomic: false\` to try that, or \`atomic: true\` if it has an outbox`;
@@ -60,6 +67,8 @@ export class Sightings {
         .map(
           (source) => `${role} reads ${source}, and its steps came out the same with the other values that were tried`,
         ),
+      ...[...this.remarks].sort(),
+      ...(this.crashing === undefined ? [] : crashWarnings(this.crashing, source)),
       ...this.fields.warnings(),
       ...this.fields.neverAssigned(),
     ];

@@ -17,6 +17,7 @@ export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: Machin
     name: placeOfKey(JSON.stringify([snapshot.value])).replace(/^$/, 'running'),
     value: snapshot.value,
     context: snapshot.context,
+    hasFailed: snapshot.status === 'error',
     hasTag: (tag) => {
       seen.asked.add(`the tag ${tag}`);
       return snapshot.tags.has(tag) || (!chart.tags.has(tag) && refuse('tag', tag, chart.tags));

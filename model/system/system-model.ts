@@ -3,9 +3,11 @@
 import * as z from 'zod';
 import { type Parsed, parsed, refused } from '../input.ts';
 import { refusedWith } from '../json/schema-problems.ts';
+import { unreachableSchema } from '../machine/unreachable.ts';
 import { nearestText } from '../nearest-name.ts';
 import { dataText } from './data.ts';
 import type { SystemDefinition, SystemProperty } from './definition.ts';
+import { furtherFaultsOf } from './further-faults.ts';
 import {
   type Claim,
   type Condition,
@@ -32,7 +34,10 @@ export const members = <Shape extends z.ZodRawShape>(shape: Shape) =>
 const callable = z.custom((value) => typeof value === 'function', 'this must be a function');
 const event = z.looseObject({ type: z.string().min(1) });
 const happenings = z.array(
-  z.union([event, members({ event, when: callable })], "this must be { type: 'NAME' } or { event, when }"),
+  z.union(
+    [event, members({ event, when: callable, readsOthers: z.literal(true).optional() })],
+    "this must be { type: 'NAME' } or { event, when }",
+  ),
 );
 const data = z.unknown().refine((value) => {
   try {
@@ -59,6 +64,7 @@ export const rolesSchema = z.record(
       .optional(),
     spontaneous: happenings.optional(),
     faults: happenings.optional(),
+    ends: z.union([z.array(z.string()), callable], 'this must be a list of states, or a function').optional(),
   }),
 );
 
@@ -89,6 +95,7 @@ export const definitionSchema = members({
   time: members({ latency: z.int().min(0), drift: z.number().min(0).lt(1).multipleOf(0.000001).optional() }).optional(),
   ordered: z.literal(true).optional(),
   within: callable.optional(),
+  unreachable: unreachableSchema.optional(),
   properties: claimsSchema.refine((all) => Object.keys(all).length > 0, 'a system needs a property'),
 });
 
@@ -105,14 +112,19 @@ export function readSystem(value: unknown): Parsed<SystemDefinition> {
 
 /** `name`: used if the definition has none. */
 export function systemModel(definition: SystemDefinition, name: string, isMutant = false): Parsed<Model> {
-  const { roles, network = {}, faults = {}, time, ordered, within, properties } = definition;
+  const { roles, network = {}, faults = {}, time, ordered, within, unreachable, properties } = definition;
   const { order = 'none', loses = false, timely = false } = network;
   const links = { order, loses, ...repeatsOf(order, network.repeats ?? false, network.redelivers) };
   const capacity = network.capacity ?? usualCapacity(order);
   if (time !== undefined && timely)
     return refused('/network/timely', '`time` says already when a timer fires', 'leave `timely` out');
   try {
-    const { sightings, ...cast } = castOf(roles, { crashes: faults, isMutant, keepsOrder: ordered === true });
+    const { sightings, ...cast } = castOf(roles, {
+      crashes: faults,
+      isMutant,
+      keepsOrder: ordered === true,
+      unreachable,
+    });
     const { length } = cast.parties;
     if (length === 0 || length > MAX_PARTIES)
       return refused('/roles', `there are ${length} parties`, `give from 1 to ${MAX_PARTIES}`);
@@ -136,6 +148,7 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
         remade: (keepsOrder) => remade({ ...definition, ...(keepsOrder && { ordered: true }) }, name, isMutant),
       }),
       warnings,
+      withFurtherFaults: () => withFurtherFaults(definition, name),
       ...(!isMutant && { blindSpot }),
     });
   } catch (error) {
@@ -144,6 +157,18 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
     throw error;
   }
 }
+
+const withFurtherFaults = (
+  definition: SystemDefinition,
+  name: string,
+): ReturnType<NonNullable<Model['withFurtherFaults']>> =>
+  furtherFaultsOf(definition).map((further) => ({
+    fault: further.fault,
+    model: () => {
+      const model = systemModel(further.definition, name);
+      return model.ok ? model.value : undefined;
+    },
+  }));
 
 function remade(definition: SystemDefinition, name: string, isMutant: boolean): Model {
   const model = systemModel(definition, name, isMutant);

@@ -1,7 +1,7 @@
 /** The result of `finality prove`. */
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
-import { type Plain, propertyIdSchema } from './plain.ts';
+import { type Plain, propertyIdSchema, uncheckedSchema } from './plain.ts';
 
 const provedPropertySchema = z.object({
   property: propertyIdSchema,
@@ -38,6 +38,7 @@ export const proofResultSchema = z.object({
     .describe(
       'Transitions that the draft changes and that never come up under these faults. The proof says nothing of them.',
     ),
+  unchecked: uncheckedSchema.optional(),
   properties: z.array(provedPropertySchema),
   failures: z.array(failureSummarySchema),
 });

@@ -1,7 +1,7 @@
 /** The result of `finality verify`. */
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
-import { type Plain, propertyIdSchema } from './plain.ts';
+import { type Plain, propertyIdSchema, uncheckedSchema } from './plain.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
 /** The verdict on one property over every schedule within the bounds. */
@@ -34,6 +34,14 @@ export const machineCoverageSchema = z.object({
 });
 export type MachineCoverage = Plain<typeof machineCoverageSchema>;
 
+const deadlockSchema = z.object({
+  waiting: z.array(z.string()).describe('Each role and state that waits in some end state, as `worker in asking`.'),
+  schedule: z
+    .array(z.string())
+    .describe('The steps of a shortest schedule to such a state. The last line says who waits.'),
+});
+export type Deadlock = Plain<typeof deadlockSchema>;
+
 /** The result of searching every schedule of a composite up to a bound. */
 export const verificationResultSchema = z.object({
   draft: z.string(),
@@ -60,5 +68,7 @@ export const verificationResultSchema = z.object({
     .describe("Of a system of one's own: runs of the simulator, which cross-check the search."),
   cutBy: z.array(z.string()).optional().describe('The bounds that have left out some steps.'),
   warnings: z.array(z.string()).optional().describe('What the machines do that the verdict does not cover.'),
+  unchecked: uncheckedSchema.optional(),
+  deadlock: deadlockSchema.optional().describe("Of a system of one's own: present if a party may wait for ever."),
 });
 export type VerificationResult = Plain<typeof verificationResultSchema>;

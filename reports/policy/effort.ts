@@ -23,6 +23,7 @@ const planSchema = z
       .object({
         runs: z.number(),
         participants: z.number(),
+        deadlock: z.boolean(),
         closure: z.union([z.boolean(), z.string(), z.object({ kind: z.string() })]),
       })
       .partial(),
@@ -90,14 +91,18 @@ function effortOfCampaign({ scenarios = [] }: Plan, { about }: RunRecord): Effor
 }
 
 /** The bounds on faults are facts, and a policy has them among its `atLeast`. */
-function effortOfExploration({ settings: { runs, participants, closure = false } = {} }: Plan): Effort {
+function effortOfExploration({ settings: { runs, participants, deadlock, closure = false } = {} }: Plan): Effort {
   const scope = typeof closure === 'object' ? closure.kind : closure;
   const judged = scope === false || scope === 'left out' ? [] : ['closure'];
   const amounts: readonly Amount[] = [
     [SEEDED_RUNS, runs || undefined],
     ['participants', participants],
   ];
-  return extended(undefined, amounts, scope === 'within the bounds' ? [...judged, '--liveness'] : judged);
+  const flags = [
+    ...(scope === 'within the bounds' ? ['--liveness'] : []),
+    ...(deadlock === true ? ['--deadlock'] : []),
+  ];
+  return extended(undefined, amounts, [...judged, ...flags]);
 }
 
 const numberOf = ({ about }: RunRecord, name: string): number | undefined => {

@@ -20,6 +20,7 @@ export function verificationText(result: VerificationResult, paint: Paint, isVer
   const checks = checksOf({ kind: 'verification', result });
   const limits = [
     ...(result.closure === null ? ['whether it always closes was not judged'] : []),
+    ...(result.deadlock !== undefined && result.failures.length === 0 ? ['there is a deadlock'] : []),
     ...(result.cutBy === undefined ? [] : [`some steps were cut by ${result.cutBy.join(' and ')}`]),
   ];
   const beside = limits.join('; ') || undefined;
@@ -47,7 +48,14 @@ function factsOf(result: VerificationResult): readonly Fact[] {
     ...(result.seededRuns === undefined ? [] : [['Cross-check', `${grouped(result.seededRuns)} seeded runs`] as const]),
     ['Reductions', reductions.join(', ') || 'none'],
     ...(result.warnings ?? []).map((warning): Fact => ['Warning', warning]),
+    ...deadlockFacts(result),
   ];
+}
+
+/** A deadlock that is a failure is shown like any other. */
+function deadlockFacts({ deadlock, failures }: VerificationResult): readonly Fact[] {
+  if (deadlock === undefined || failures.length > 0) return [];
+  return deadlock.schedule.map((step, index): Fact => ['Deadlock', `${index + 1}. ${step}`]);
 }
 
 function propertyTable(result: VerificationResult, paint: Paint): readonly string[] {

@@ -6,6 +6,7 @@ import type { ClosedProtocol } from '../../model/protocol/closed-protocol.ts';
 import type { SagaPlan } from '../../model/saga/plan.ts';
 import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
 import { usualCapacity } from '../../model/system/model.ts';
+import { parametersOf } from '../../model/system/parameters.ts';
 import { idsOf } from '../../model/system/roles.ts';
 import { SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
@@ -49,9 +50,15 @@ function named<Item>(
   return all.size === 0 ? undefined : Object.fromEntries(all);
 }
 
+/** `readsOthers` only turns a warning off. */
+const withoutMark = (happening: object): object =>
+  'when' in happening
+    ? Object.fromEntries(Object.entries(happening).filter(([field]) => field !== 'readsOthers'))
+    : happening;
+
 function ofRole(name: string, role: RoleDefinition, file: string): object {
   const { count = 1, input, spontaneous = [], faults = [] } = role;
-  const byType = (each: object) => [String(Object(each).type ?? Object(each).event?.type), each] as const;
+  const byType = (each: object) => [String(Object(each).type ?? Object(each).event?.type), withoutMark(each)] as const;
   return {
     ...role,
     count,
@@ -59,6 +66,7 @@ function ofRole(name: string, role: RoleDefinition, file: string): object {
     invokes: named(Object.entries(role.invokes ?? {}), (entry) => entry, file),
     spontaneous: named(spontaneous, byType, file),
     faults: named(faults, byType, file),
+    ends: typeof role.ends === 'function' ? named([role.ends], (ends) => ['where', ends], file) : role.ends,
   };
 }
 
@@ -69,6 +77,7 @@ export function formOfDefinition(definition: SystemDefinition, file = '', isLoss
   const extraCapacity = capacity === undefined ? 0 : capacity - usualCapacity(order);
   const members = {
     ...definition,
+    parameters: parametersOf(definition),
     roles: Object.fromEntries(Object.entries(roles).map(([name, role]) => [name, ofRole(name, role, file)])),
     network: { ...network, loses, repeats, timely, reorders: order === 'none', extraCapacity },
     faults: Object.fromEntries(Object.entries(faults).filter(([, times]) => JSON.stringify(times) !== '{}')),
@@ -79,7 +88,9 @@ export function formOfDefinition(definition: SystemDefinition, file = '', isLoss
 }
 
 function formOfProtocol(protocol: ClosedProtocol): TestForm {
-  const [events, mishaps] = [protocol.events, protocol.mishaps].map((all) => named(all, (each) => [each.name, each]));
+  const [events, mishaps] = [protocol.events, protocol.mishaps].map((all) =>
+    named(all, (each) => [each.name, withoutMark(each)]),
+  );
   const properties = named(protocol.properties, ({ id, rule: _, ...conditions }) => [id, conditions]);
   return formOf({ ...protocol, events, mishaps, properties }, LEFT_OUT);
 }

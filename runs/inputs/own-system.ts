@@ -6,6 +6,7 @@ import { nearestText } from '../../model/nearest-name.ts';
 import { EACH_PIECE, type Incomplete } from '../../model/protocol/pieces.ts';
 import type { SystemDefinition } from '../../model/system/definition.ts';
 import type { Model } from '../../model/system/model.ts';
+import { settingsOf } from '../../model/system/parameters.ts';
 import { systemPieces } from '../../model/system/pieces.ts';
 import { isSystem, readSystem, systemModel } from '../../model/system/system-model.ts';
 import { OpenSystem } from '../../sims/generic-engine/system.ts';
@@ -13,11 +14,12 @@ import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { isDocumentName, readBytes } from '../files.ts';
 import { orThrow, usageError } from '../input-error.ts';
 import { codeFromFile, fileOfDraft, isDraftFile, protocolFromValue } from './drafts/draft-file.ts';
-import { loadedValue } from './drafts/in-process.ts';
+import { type Loaded, loadedValue } from './drafts/in-process.ts';
+import { definitionWith, isSetting } from './settings.ts';
 
 /** A system as its file has it. */
 export interface OwnDefinition {
-  /** With its revision, as commands take it. */
+  /** With its revision and the values of its parameters, as commands take it. */
   readonly file: string;
   readonly digest: string;
   readonly definition: SystemDefinition;
@@ -25,17 +27,29 @@ export interface OwnDefinition {
 
 export type Own = ProtocolSystem | (OwnDefinition & { readonly more: readonly string[] });
 
-/** `value`: the definition, if the caller has made it in this process. */
-export function ownFrom(name: string, value?: object): Own {
+/**
+ * `value`: the definition, if the caller has made it in this process. `foundIn`: the name of the system in a saved failure, whose
+ * settings it takes over.
+ */
+export function ownFrom(name: string, value?: object, foundIn?: string): Own {
   if (value !== undefined && !isSystem(value)) return new ProtocolSystem(orThrow(name, protocolFromValue(name, value)));
-  const code =
-    value === undefined ? orThrow(name, codeFromFile(name)) : { file: name, more: [], ...loadedValue(value) };
-  if ('protocol' in code) return new ProtocolSystem(code);
-  return { ...code, definition: orThrow(name, readSystem(code.definition)) };
+  const [file = '', ...more] = name.split('+');
+  const code = value === undefined ? orThrow(name, codeFromFile(name)) : { file, more, ...loadedValue(value) };
+  return 'protocol' in code ? new ProtocolSystem(code) : systemIn(code, foundIn);
 }
 
-export function ownSystemFrom(name: string, value?: object): ProtocolSystem | OpenSystem {
-  const own = ownFrom(name, value);
+function systemIn(
+  code: Loaded & { readonly file: string; readonly more: readonly string[] },
+  foundIn?: string,
+): Exclude<Own, ProtocolSystem> {
+  const built = orThrow(code.file, definitionWith(code.definition, code.more.filter(isSetting), foundIn));
+  const file = [code.file, ...settingsOf(built)].join('+');
+  const omissions = code.more.filter((each) => !isSetting(each));
+  return { file, digest: code.digest, definition: orThrow(file, readSystem(built)), more: omissions };
+}
+
+export function ownSystemFrom(name: string, value?: object, foundIn?: string): ProtocolSystem | OpenSystem {
+  const own = ownFrom(name, value, foundIn);
   return own instanceof ProtocolSystem ? own : orThrow(name, openSystemOf(own, own.more));
 }
 
@@ -63,7 +77,7 @@ export interface Made {
 
 /** Without the pieces that `more` names, each as `omit=PIECE`. */
 export function mutantOf({ file, definition }: OwnDefinition, more: readonly string[]): Parsed<Made> {
-  const name = basename(file).replace(/\.[cm]?[jt]s(@.*)?$/, '');
+  const name = basename(file).replace(/\.[cm]?[jt]s([@+].*)?$/, '');
   /** Only the whole has its names checked. */
   let model = systemModel(definition, name);
   let rest = definition;
@@ -94,5 +108,5 @@ export function systemDefinitionIn(name: string): Exclude<Own, ProtocolSystem> |
   });
   const code = isDraft ? undefined : codeFromFile(name);
   if (code?.ok !== true || 'protocol' in code.value) return undefined;
-  return { ...code.value, definition: orThrow(name, readSystem(code.value.definition)) };
+  return systemIn(code.value);
 }

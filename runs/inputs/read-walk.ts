@@ -1,7 +1,9 @@
 /** Reads a failure file that `finality explore` wrote, with the draft that it is to be judged under. */
+
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import { misfitOf } from '../../sims/composite/act.ts';
+import { NO_DEADLOCK } from '../../sims/generic-engine/deadlock-verdict.ts';
 import { OpenSystem } from '../../sims/generic-engine/system.ts';
 import type { Explorable } from '../../sims/model-checker/explorable.ts';
 import { type SavedWalk, savedWalkSchema, WALK_FORMAT } from '../../sims/model-checker/saved-walk.ts';
@@ -38,7 +40,8 @@ export function readWalk(value: unknown, named: Named): Parsed<ReadWalk> {
   const openKind = composite === undefined ? 'system' : 'open composite';
   const system = named(saved.draft, isOpen ? openKind : 'participants' in saved.setting ? 'protocol' : 'composite');
   if (!system.ok) return system;
-  if (!system.value.properties.some(({ id }) => id === saved.property))
+  const builtIn = system.value instanceof OpenSystem ? [NO_DEADLOCK] : [];
+  if (![...system.value.properties, ...builtIn].some(({ id }) => id === saved.property))
     return refused(
       '/property',
       `${system.value.name} has no property ${saved.property}`,

@@ -14,15 +14,17 @@ import { sagaSystemFrom } from './saga.ts';
 
 /**
  * `draft` is the name of a built-in draft or of a file. A file does not tell its kind, so `recorded` is the kind of
- * what was run, and `acts` are the transactions that it ran.
+ * what was run, `acts` are the transactions that it ran, and `foundIn` is the name that it had.
  */
 export function systemFrom(
   draft: string,
   recorded?: SystemKind['name'],
   definition?: object,
   acts: readonly unknown[] = [],
+  foundIn?: string,
 ): System {
-  if (recorded === 'protocol' || recorded === 'system') return ownSystemFrom(draft, definition) as unknown as System;
+  if (recorded === 'protocol' || recorded === 'system')
+    return ownSystemFrom(draft, definition, foundIn) as unknown as System;
   if (recorded === 'open composite') return new OpenCompositeSystem(draftFrom(draft, definition, true)) as System;
   switch (isDraftFile(draft) ? recorded : kindOfDraft(draft)) {
     case 'delegated task':

@@ -1,4 +1,5 @@
 /** The system and the role that `--system` and `--as` name. */
+
 import { nearestText } from '../../model/nearest-name.ts';
 import type { SystemDefinition } from '../../model/system/definition.ts';
 import { SystemRefused } from '../../model/system/model.ts';
@@ -10,8 +11,9 @@ import { draftGiven, type Input } from '../library/given.ts';
 import { freshSeed } from '../store/results.ts';
 import { type Count, integerFrom } from './documents.ts';
 import { mutantOf, ownFrom } from './own-system.ts';
+import { nameWith, type SettingOptions } from './settings.ts';
 
-export interface SystemOptions {
+export interface SystemOptions extends SettingOptions {
   /** The file of a system, or what `defineSystem` returns. */
   readonly system?: Input;
   /** The role that the program implements. */
@@ -32,18 +34,25 @@ export interface GivenSystem {
 
 export const DEFAULT_MAX_STATES = 200_000;
 
-export function systemGiven({ system, maxStates = DEFAULT_MAX_STATES, seed = '1' }: SystemOptions): GivenSystem {
+/** `foundIn`: the name of the system in a saved failure, whose settings it takes over. */
+export function systemGiven(options: SystemOptions, foundIn?: string): GivenSystem {
+  const { system, set, maxStates = DEFAULT_MAX_STATES, seed = '1' } = options;
   if (system === undefined) throw usageError('a party needs its model: give --system FILE and --as ROLE');
   const limits = { maxStates: integerFrom('--max-states', maxStates, 1, 5_000_000), seed: freshSeed(String(seed)) };
   const { name, definition: value } = draftGiven(system);
-  const own = ownFrom(name, value);
+  const own = ownFrom(nameWith(name, set), value, foundIn);
   if (own instanceof ProtocolSystem)
     throw badInput(
       `${name} is a protocol, and a party needs a system`,
       'write it with defineSystem: docs/own-systems.md',
     );
-  const { definition } = orThrow(name, mutantOf(own, own.more));
-  return { name, definition, files: value === undefined ? filesOfOptions({ draft: name }) : [], limits };
+  const made = orThrow(name, mutantOf(own, own.more));
+  return {
+    name: made.name,
+    definition: made.definition,
+    files: value === undefined ? filesOfOptions({ draft: name }) : [],
+    limits,
+  };
 }
 
 export function testedRoleOf({ name, definition, limits }: GivenSystem, role: string | undefined): TestedRole {

@@ -1,4 +1,5 @@
 /** Documents, drafts and protocols that are given as values get a file name, by which the readers know their kind. */
+
 import { fileURLToPath } from 'node:url';
 import type { DraftDefinition } from '../../model/composite/draft-definition.ts';
 import type { GateDraftDefinition, SagaDraftDefinition } from '../../model/family/definition.ts';
@@ -7,6 +8,7 @@ import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { usageError } from '../input-error.ts';
 import type { Inline } from '../inputs/composite-file.ts';
 import { isProtocol } from '../inputs/drafts/closing.ts';
+import { nameWith, type SettingOptions } from '../inputs/settings.ts';
 
 /** A path or file URL, the content of a document, or what `defineSystem` or `defineProtocol` returns. */
 export type Input = string | URL | object;
@@ -39,14 +41,14 @@ export interface Given {
 
 export function given(
   input: Input,
-  options: { readonly draft?: DraftInput; readonly faults?: string; readonly corpus?: string },
+  options: { readonly draft?: DraftInput; readonly faults?: string; readonly corpus?: string } & SettingOptions,
 ): Given {
   const { name: draft, definition } = draftGiven(options.draft ?? 'reference');
   const others = filesOfOptions({ ...options, draft: definition === undefined ? draft : '' });
   if (isPath(input)) {
     const file = pathOf(input);
     return {
-      file,
+      file: nameWith(file, options.set),
       draft,
       inline: { definition },
       files: [...new Set([file, ...filesOfOptions({ draft: file }), ...others])],
@@ -56,7 +58,7 @@ export function given(
   /** A composite has a `coordinator` too. */
   const isOwn = (isProtocol(input) || isSystem(input)) && !('format' in input);
   const file = isOwn ? draftGiven(input).name : `inline.${kind}.json`;
-  return { file, draft, inline: { document: input, definition }, files: others };
+  return { file: nameWith(file, options.set), draft, inline: { document: input, definition }, files: others };
 }
 
 /** An option that would do nothing for `what` is refused, because its user expects an effect. */

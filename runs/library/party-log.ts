@@ -21,7 +21,10 @@ import { finishTest } from './test-run.ts';
 
 type OfTraces = 'draft' | 'trust' | 'require' | 'rogueCoordinator';
 
-export interface PartyLogOptions extends Omit<CheckOptions, OfTraces>, Required<Pick<SystemOptions, 'system'>> {}
+export interface PartyLogOptions
+  extends Omit<CheckOptions, OfTraces>,
+    Required<Pick<SystemOptions, 'system'>>,
+    Pick<SystemOptions, 'set'> {}
 
 export async function checkPartyLog(log: TraceInput, options: PartyLogOptions): Promise<Outcome<ConformanceResult>> {
   const path = isPath(log) ? pathOf(log) : undefined;

@@ -55,7 +55,7 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
   const powerLoss = options.powerLoss === true || saved?.options === '--power-loss';
   const { seconds, patienceMs, jobs } = limitsOf(options);
   const runs = integerFrom('--runs', options.runs ?? DEFAULT_RUNS, 0, 1_000_000);
-  const system = systemGiven(options);
+  const system = systemGiven(options, saved?.system);
   const tested = testedRoleOf(system, options.as);
   const test = saved && replayable(tested, PARTY.testIn(saved), given.schedule);
   const role = PARTY.roleOf(tested);

@@ -63,7 +63,7 @@ function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> | unde
   let asked: System | undefined;
   /** A failure file may come from anywhere, so a draft file that it names runs only if the caller names it too. */
   const named: Named = (recorded, kind) => {
-    asked = draft === undefined ? undefined : systemFrom(draft.name, kind, draft.definition);
+    asked = draft === undefined ? undefined : systemFrom(draft.name, kind, draft.definition, [], recorded);
     if (!isDraftFile(recorded)) return systemNamed(recorded);
     if (asked !== undefined) return parsed(asked);
     return refused('/draft', `it was found in the draft file ${recorded}`, `name it: --draft ${recorded}`);

@@ -20,6 +20,7 @@ import { usageError } from '../input-error.ts';
 import { type Count, corpusFrom, durationFrom, integerFrom, shardFrom } from '../inputs/documents.ts';
 import { isOwnModel, isTask } from '../inputs/input-kind.ts';
 import { draftOf } from '../inputs/recorded-system.ts';
+import type { SettingOptions } from '../inputs/settings.ts';
 import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-input.ts';
 import { notice } from '../notices.ts';
 import { headerOf, type OpenRun } from '../store/open-run.ts';
@@ -33,7 +34,7 @@ export const SIMULATE_DEFAULTS = { runs: '20000', seed: '1', faults: 'main', min
 /** Small enough for a kill, a budget or a shard to cost little. */
 const BLOCK_RUNS = 2_000;
 
-export interface TraceOptions {
+export interface TraceOptions extends SettingOptions {
   readonly draft?: DraftInput;
   /** Scenarios or faults by name, joined by commas, or a scenario file. */
   readonly faults?: string;

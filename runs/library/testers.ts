@@ -35,7 +35,7 @@ export interface Tester<Plan = unknown> {
 }
 
 const ONLY_FOR_EFFECTS = /^(all|only|contain)$/;
-const ONLY_FOR_PARTIES = /^(system|as|maxStates)$/;
+const ONLY_FOR_PARTIES = /^(system|set|as|maxStates)$/;
 const ALSO_FOR_PARTIES =
   /^(jobs|timeout|callTimeout|runs|seed|sources|schedule|powerLoss|failFast|verbose|json|junit|html|events|help)$/;
 const FOR_ALL_ROLES =

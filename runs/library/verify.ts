@@ -3,6 +3,7 @@
 import type { VerificationResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { verificationText } from '../../reports/index.ts';
+import { NO_DEADLOCK } from '../../sims/generic-engine/deadlock-verdict.ts';
 import { OpenSystem } from '../../sims/generic-engine/system.ts';
 import { verifyingOpen } from '../../sims/generic-engine/verification.ts';
 import type { ClosureScope } from '../../sims/model-checker/closure.ts';
@@ -26,6 +27,7 @@ import { boundsFrom, EARLIER, exploredAct, refuseBesideTwoComposites } from '../
 import { isOwnModel, isSaga, isTask } from '../inputs/input-kind.ts';
 import { ownSystemFrom } from '../inputs/own-system.ts';
 import { sagaBoundsOf, sagaSystemFrom, sagaUnder } from '../inputs/saga.ts';
+import type { SettingOptions } from '../inputs/settings.ts';
 import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
@@ -33,7 +35,7 @@ import { type DraftInput, type Given, given, type Input, refuseIdle } from './gi
 import { finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { inSlices } from './work.ts';
 
-export interface VerifyOptions extends RunOptions {
+export interface VerifyOptions extends RunOptions, SettingOptions {
   readonly draft?: DraftInput;
   /** Required children of a composite, or participants of a protocol. */
   readonly children?: Count;
@@ -50,6 +52,8 @@ export interface VerifyOptions extends RunOptions {
   readonly packing?: boolean;
   readonly closure?: boolean;
   readonly liveness?: boolean;
+  /** For a system of one's own: a deadlock is a failure, and not just a warning. */
+  readonly deadlock?: boolean;
   /** Assumptions of Theorem 2 to drop, joined by commas. */
   readonly without?: string;
   /** Seeded runs, for the properties that the search cannot judge. For a system of one's own they cross-check it. */
@@ -89,7 +93,7 @@ const MAX_GRAPH_STATES = 400_000;
 /** Options that mean nothing for some kinds of input. */
 const SPECIAL = [
   ...['draft', 'children', 'allow', 'composites', 'logAccess', 'order', 'symmetry', 'deadMessages', 'packing'],
-  ...['closure', 'liveness', 'without', 'runs', 'despiteLint'],
+  ...['closure', 'liveness', 'deadlock', 'without', 'runs', 'despiteLint'],
   ...EARLIER.map(({ row }) => row.bound.limits),
 ];
 
@@ -144,7 +148,8 @@ function searchFor(
     refuseIdle(options, what, (option) => SPECIAL.includes(option) && !own.includes(option));
   if (isOwnModel(file)) {
     const own = ownSystemFrom(file, inline.document);
-    if (own instanceof OpenSystem) takes("a system of one's own", 'symmetry', 'liveness', 'closure', 'runs');
+    if (own instanceof OpenSystem)
+      takes("a system of one's own", 'symmetry', 'liveness', 'closure', 'deadlock', 'runs');
     else takes("a protocol of one's own", 'children', 'symmetry', 'deadMessages');
     return (settings, limits) =>
       own instanceof OpenSystem
@@ -155,7 +160,10 @@ function searchFor(
     takes('a delegated task', 'draft', 'liveness', 'closure');
     return taskSearch;
   }
-  if (!isSaga(file, draft)) return compositeSearch;
+  if (!isSaga(file, draft)) {
+    refuseIdle(options, 'a composite', (option) => option === 'deadlock');
+    return compositeSearch;
+  }
   takes('a saga', 'draft', 'allow', 'closure', 'despiteLint');
   return sagaSearch;
 }
@@ -208,13 +216,24 @@ function sagaSearch(options: Settings, limits: Limits): Search {
   };
 }
 
-function openSearch(system: OpenSystem, { symmetry, closure, runs }: Settings, limits: Limits): Search {
+function openSearch(
+  system: OpenSystem,
+  { symmetry, closure, deadlock = false, runs }: Settings,
+  limits: Limits,
+): Search {
+  if (deadlock && system.properties.some(({ id }) => id === NO_DEADLOCK.id))
+    throw usageError(`--deadlock adds the property ${NO_DEADLOCK.id}: give the one in ${system.name} another name`);
   const settings = { symmetry, liveness: closure, ...limits };
   const crossCheckRuns = integerFrom('--runs', runs, 0, 1_000_000);
   return {
-    plan: { draft: system.name, settings: { ...settings, runs: crossCheckRuns } },
+    plan: { draft: system.name, settings: { ...settings, runs: crossCheckRuns, ...(deadlock && { deadlock }) } },
     test: formOfSystem(system),
-    slices: verifyingOpen(system, { ...settings, crossCheckRuns }),
+    slices: verifyingOpen(system, {
+      ...settings,
+      crossCheckRuns,
+      deadlock: deadlock ? 'fails' : 'warns',
+      namesIdleHandlers: true,
+    }),
   };
 }
 

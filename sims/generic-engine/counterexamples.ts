@@ -59,7 +59,7 @@ export function timelineOfWalk({ properties, judgement }: OpenSystem, walk: Walk
   const at = walk.violations.find((each) => each.property === property?.id)?.at ?? walk.trace.length - 1;
   const cut = walk.traceTo(at);
   const timeline = violationTimeline(cut, {
-    properties,
+    properties: property === undefined || properties.includes(property) ? properties : [...properties, property],
     judgement,
     clock: walk.space.clocks === undefined ? 'steps' : 'ms',
     property,

@@ -67,7 +67,11 @@ export class Narration {
   violation({ id, holds }: CachedClaim, standings: Standings, lead = `${id} is violated`): number {
     const fresh = holds.fresh();
     fresh.compute(standings);
-    return this.line(-1, { step: 'violation', text: `${lead}: ${fresh.stateText(standings)}`, violates: id });
+    return this.violationOf(id, `${lead}: ${fresh.stateText(standings)}`);
+  }
+
+  violationOf(property: string, text: string): number {
+    return this.line(-1, { step: 'violation', text, violates: property });
   }
 
   note(text: string): number {

@@ -10,6 +10,8 @@ import type { SavedWalk, TakenStep } from '../model-checker/saved-walk.ts';
 import { finished } from '../model-checker/slices.ts';
 import { observationLine } from '../run/failure.ts';
 import { counterexampleOf, isBreach, lassoAfter, violatedBy, walkAlongLasso, walkToBreach } from './counterexamples.ts';
+import { NO_DEADLOCK, walkToDeadlock } from './deadlock-verdict.ts';
+import { deadlocksIn } from './deadlocks.ts';
 import { Search } from './search.ts';
 import { optionsOf, Space } from './space.ts';
 import type { OpenSystem } from './system.ts';
@@ -48,10 +50,15 @@ function replayed(
   system: OpenSystem,
   saved: SavedWalk,
 ): { readonly result: ReplayResult; readonly trace: readonly Observation[] } {
-  const recorded = system.properties.find(({ id }) => id === saved.property) as Property;
+  const recorded = [...system.properties, NO_DEADLOCK].find(({ id }) => id === saved.property) as Property;
   const space = new Space(system.compiled, optionsOf(saved.setting));
   const { walk } = walkAgain(space, saved.schedule);
-  const violated = () => violatedBy(system, walk).toSorted((a, b) => Number(b === recorded) - Number(a === recorded));
+  const isDeadlocked = () =>
+    recorded === NO_DEADLOCK && walk.violations.some(({ property }) => property === NO_DEADLOCK.id);
+  const violated = () =>
+    [...violatedBy(system, walk), ...(isDeadlocked() ? [NO_DEADLOCK] : [])].toSorted(
+      (a, b) => Number(b === recorded) - Number(a === recorded),
+    );
   const isKnown = violated().includes(recorded) || goOn(system, walk, recorded);
   const [property, ...others] = violated();
   const summary = property && counterexampleOf(system, walk, property).summary;
@@ -84,7 +91,7 @@ function replayed(
   };
 }
 
-/** Walks on to a violation, if there is one. False if it stays unknown whether a liveness property is kept. */
+/** Walks on to a violation, if there is one. False if it stays unknown whether a liveness property is kept, or whether there is a deadlock. */
 function goOn(system: OpenSystem, walk: Walk, recorded: Property): boolean {
   const { space, state } = walk;
   const isLiveness = recorded.kind === 'liveness';
@@ -95,7 +102,9 @@ function goOn(system: OpenSystem, walk: Walk, recorded: Property): boolean {
     const lasso = lassoAfter(walk, search, place);
     if (lasso !== undefined) return walkAlongLasso(walk, search, lasso, place) === walk;
   }
+  const deadlocks = recorded === NO_DEADLOCK ? finished(deadlocksIn(search)) : undefined;
+  if (deadlocks !== undefined) return walkToDeadlock(walk, search, deadlocks.nearest) === walk;
   const breach = search.found.get(place) ?? [...search.found].find(([at]) => isBreach(system, space, at))?.[1];
   if (breach !== undefined) walkToBreach(walk, search, breach);
-  return !isLiveness || search.ended === 'complete';
+  return (!isLiveness && recorded !== NO_DEADLOCK) || search.ended === 'complete';
 }

@@ -9,11 +9,19 @@ import { boundedBecause, type Verified } from '../model-checker/verified.ts';
 import { MAX_HOSTS_FOR_ALL_SPLITS } from './compiled.ts';
 import { counterexampleOf, walkToBreach } from './counterexamples.ts';
 import { crossChecking } from './cross-check.ts';
+import {
+  checkingDeadlocks,
+  type DeadlockCheck,
+  deadlockVerdict,
+  deadlockWarnings,
+  NO_DEADLOCK,
+} from './deadlock-verdict.ts';
 import { lacksRoom } from './hidden.ts';
 import { type Judged, type Liveness, livenessOf, NEVER_ARISES } from './liveness-verdicts.ts';
 import { type Limits, Search } from './search.ts';
 import { Space } from './space.ts';
 import type { OpenSystem } from './system.ts';
+import { unreachedIn } from './unreached.ts';
 import { Walk } from './walk.ts';
 
 export interface OpenVerificationOptions extends Limits {
@@ -26,6 +34,10 @@ export interface OpenVerificationOptions extends Limits {
   readonly capacity?: number;
   /** Seeded runs within the same bounds, whose violations count too. */
   readonly crossCheckRuns?: number;
+  /** What a deadlock does. Absent: none is looked for. */
+  readonly deadlock?: 'warns' | 'fails';
+  /** Whether a search that finds no violation reports the handlers that it has never triggered. */
+  readonly namesIdleHandlers?: boolean;
 }
 
 const AMPLE_STATES = 1_000_000;
@@ -37,6 +49,7 @@ interface Searched {
   readonly search: Search;
   readonly ends: Liveness | undefined;
   readonly verdicts: readonly Judged[];
+  readonly deadlocks: DeadlockCheck | undefined;
   readonly interrupted: boolean;
   /** Whether the capacity has cut something. */
   readonly isFull: boolean;
@@ -75,15 +88,20 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
     isComplete && (lively.length > 0 || mayStandStill)
       ? yield* livenessOf(system, lively, options, mayStandStill, space)
       : undefined;
+  const isRequired = options.deadlock === 'fails';
+  /** Beside a violation, a warning would only distract. */
+  const isAsked = isRequired || (options.deadlock === 'warns' && !search.isWrong);
+  const deadlocks = isAsked ? yield* checkingDeadlocks(search, isRequired, limitsOf(options)) : undefined;
   return {
     search,
     ends,
+    deadlocks,
     verdicts: properties.map((property, place): Judged => {
       if (!isJudged(property)) return { verdict: 'not judged', excuse: system.unjudged(property, 'search') ?? null };
       if (isOfSteps(place)) return safetyOf(system, search, place);
       return ends?.verdicts.get(property) ?? { verdict: 'not judged', excuse: 'liveness was left out' };
     }),
-    interrupted: search.ended === 'interrupted' || ends?.isInterrupted === true,
+    interrupted: search.ended === 'interrupted' || ends?.isInterrupted === true || deadlocks?.isInterrupted === true,
     isFull: space.isFull || ends?.isFull === true,
     standstill: space.stalled === undefined ? ends?.standstill : lacksRoom(space.stalled),
   };
@@ -92,7 +110,7 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
 /** With what larger capacities show: a violation, or the goal of a `sometimes`. */
 function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerificationOptions): Slices<Searched> {
   const { capacity: assumed, compiled } = first.search.space;
-  let { verdicts } = first;
+  let { verdicts, deadlocks } = first;
   let last = first;
   if (compiled.model.network.isCapacityAssumed !== true || first.search.ended !== 'complete') return first;
   for (const capacity of [2 * assumed, 4 * assumed, MAX_CAPACITY]) {
@@ -110,13 +128,14 @@ function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerific
       if (error instanceof GrowsWithoutEnd) break;
       throw error;
     }
+    if (deadlocks?.found === undefined && last.deadlocks?.found !== undefined) deadlocks = last.deadlocks;
     verdicts = last.verdicts.map((now, place) => {
       const before = verdicts[place] as Judged;
       const isNews = now.counterexample !== undefined || (before.verdict !== 'held' && now.verdict === 'held');
       return isNews ? { ...now, excuse: `with a capacity of ${capacity}` } : before;
     });
   }
-  return { ...first, verdicts, interrupted: last.interrupted };
+  return { ...first, verdicts, deadlocks, interrupted: last.interrupted };
 }
 
 /** In slices; sending `true` back interrupts it, and then the result is what was found so far. */
@@ -145,7 +164,9 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
   const cutBy = bounds.flatMap(({ name }) =>
     name === 'capacity' || (name === 'within' && search.cuts > search.full) ? name : [],
   );
-  const { verdicts: all, interrupted } = yield* withMoreRoom(system, first, options);
+  const { verdicts: own, deadlocks, interrupted } = yield* withMoreRoom(system, first, options);
+  const isDeadlockRequired = options.deadlock === 'fails' && deadlocks !== undefined;
+  const all = isDeadlockRequired ? [...own, deadlockVerdict(system, deadlocks)] : own;
   const verdicts = all.map(
     (each): Judged =>
       standstill === undefined || each.counterexample !== undefined
@@ -154,11 +175,17 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
   );
   const blindSpot = search.ended === 'complete' && !search.isWrong ? model.blindSpot?.() : undefined;
   if (blindSpot !== undefined) throw new SystemRefused(blindSpot);
-  const warnings = model.warnings?.() ?? [];
   const isLively = properties.some((each) => each.kind === 'liveness' && system.unjudged(each, 'search') === undefined);
   const byDeadlines =
     model.time !== undefined && model.claims.every((each) => each.kind !== 'leadsTo' || each.within !== undefined);
   const found = verdicts.flatMap(({ counterexample }) => counterexample ?? []);
+  const isWhole = search.ended === 'complete' && !search.isWrong && found.length === 0 && !interrupted;
+  const unreached = options.namesIdleHandlers === true && isWhole ? unreachedIn(system.compiled) : undefined;
+  const warnings = [
+    ...(model.warnings?.() ?? []),
+    ...(unreached?.warnings ?? []),
+    ...(deadlocks === undefined ? [] : deadlockWarnings(system, deadlocks, isDeadlockRequired)),
+  ];
   const result: VerificationResult = {
     draft: system.name,
     composite: system.nameOf(),
@@ -176,7 +203,7 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
     changingEdges: search.changingEdges,
     depth: search.depth,
     bytes: search.bytes,
-    properties: properties.map((property, place) => {
+    properties: [...properties, ...(isDeadlockRequired ? [NO_DEADLOCK] : [])].map((property, place) => {
       const { verdict, excuse } = verdicts[place] as Judged;
       const required = system.counts(property);
       return { property: property.id, required, excuse: system.excuse(property) ?? excuse, verdict };
@@ -192,6 +219,8 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
     failures: found.map(({ summary }) => summary),
     ...(cutBy.length > 0 && { cutBy }),
     ...(warnings.length > 0 && { warnings }),
+    ...(unreached !== undefined && unreached.unchecked.length > 0 && { unchecked: unreached.unchecked }),
+    ...(deadlocks?.found && { deadlock: { waiting: deadlocks.found.waiting, schedule: deadlocks.found.schedule } }),
   };
   return { result, traces: found.map(({ trace }) => trace), walks: found.map(({ saved }) => saved), interrupted };
 }

@@ -154,6 +154,13 @@ export class Walk {
     this.violate(claim.place);
   }
 
+  /** Ends the trace with the violation of a property that the model itself does not have. */
+  endWith(property: PropertyId, text: string): void {
+    this.cause = -1;
+    this.add(this.space.compiled.narration.violationOf(property, text));
+    this.violations.push({ property, at: this.trace.length - 1 });
+  }
+
   /** Ends the trace as one in which nothing more happens, for the monitors. */
   end(): void {
     const line = this.space.compiled.ending(this.space.standingsOf(this.state));

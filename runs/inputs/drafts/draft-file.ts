@@ -35,6 +35,9 @@ export function fileOfDraft(name: string): readonly string[] {
   return path === undefined || revision !== undefined ? [] : [path];
 }
 
+/** What follows the file in such a name: `nodes=4` and `omit=PIECE` in `./mine.ts+nodes=4+omit=PIECE`. */
+export const suffixesOf = (name: string): readonly string[] => NAME.exec(name)?.groups?.more?.split('+').slice(1) ?? [];
+
 interface Named {
   readonly path: string;
   /** With its revision, as a draft is named. */
@@ -44,8 +47,8 @@ interface Named {
 }
 
 export function fileNamed(name: string): Named {
-  const { path = '', revision, more: said = '' } = NAME.exec(name)?.groups ?? {};
-  const more = said.split('+').slice(1);
+  const { path = '', revision } = NAME.exec(name)?.groups ?? {};
+  const more = suffixesOf(name);
   if (revision === undefined) return { path, file: path, more, bytes: readBytes(path, LIMITS.draftBytes) };
   return { path, file: `${path}@${revision}`, more, bytes: committed(path, revision) };
 }
@@ -76,8 +79,10 @@ export function draftFromValue(name: string, definition: object, keepsCharts = f
   return draftIn(saidHere(definition, path, more, undefined, { keepsCharts }), { path, file: path, more });
 }
 
-export const protocolFromValue = (path: string, definition: object): Parsed<SentProtocol> =>
-  protocolIn(saidHere(definition, path, []), { path, file: path, more: [] });
+export function protocolFromValue(name: string, definition: object): Parsed<SentProtocol> {
+  const [path = '', ...more] = name.split('+');
+  return protocolIn(saidHere(definition, path, more), { path, file: path, more });
+}
 
 /** A file that has come to its end in a process of its own, and whose functions are needed in this one. */
 function runHere(path: string, bytes: Uint8Array, more: readonly string[]): Parsed<Said> {
@@ -141,9 +146,6 @@ type Code =
 export function codeFromFile(name: string): Parsed<Code> {
   const { path, file, more, bytes } = fileNamed(name);
   if (!bytes.ok) return bytes;
-  const strange = more.find((each) => !each.startsWith(OMIT));
-  if (strange !== undefined)
-    return refused(`+${strange}`, 'a protocol has no switches and no mutations', `leave it out, or use +${OMIT}…`);
   const text = textOf(bytes.value, LIMITS.draftBytes);
   if (!text.ok) return text;
   const here = (): Parsed<Code> => {
@@ -151,7 +153,7 @@ export function codeFromFile(name: string): Parsed<Code> {
     return loaded.ok ? parsed({ ...loaded.value, file, more }) : loaded;
   };
   /** That saves a process, which would only say that the file must be run here. */
-  const early = /\bdefineSystem\b/.test(text.value) ? here() : undefined;
+  const early = /\b(defineSystem|withParameters)\b/.test(text.value) ? here() : undefined;
   if (early?.ok === true && 'definition' in early.value && isSystem(early.value.definition)) return early;
   const answer = said({ path, more, bytes: bytes.value }, readerProgram());
   return answer.ok && 'isOpen' in answer.value ? here() : protocolIn(answer, { path, file, more });
@@ -161,6 +163,13 @@ function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'byt
   if (!answer.ok) return answer;
   if (!('protocol' in answer.value))
     return refused('', 'it exports a draft, not a protocol of its own', `name it as a draft: --draft ${path}`);
+  const strange = more.find((each) => !each.startsWith(OMIT));
+  if (strange !== undefined)
+    return refused(
+      `+${strange}`,
+      'a protocol has no switches and no mutations, and no parameters',
+      `leave it out, or use +${OMIT}…; --children sets the number of participants`,
+    );
   for (const { text } of answer.value.dead) notice(`warning: ${file}: ${text}`);
   return parsed({ name: [file, ...more].join('+'), ...answer.value });
 }

@@ -27,7 +27,6 @@ const REFUSED: Record<string, string> = {
   'systems/07': 'its input depends on Math.random()',
   'systems/09': 'depends on the clock',
   'systems/11': 'a guard reads the error',
-  'systems/12': 'a guard reads the error',
 };
 
 async function verdictOn(name: string) {

@@ -17,7 +17,6 @@ const REFUSED: Record<string, string> = {
   'drafts/06-injected-clock': 'depends on the clock',
   'systems/04-saved-too-early': 'compares objects by identity',
   'systems/05-injected-clock': 'depends on the clock',
-  'systems/18-default-plan-by-identity': 'compares objects by identity',
 };
 const namesIn = (folder: string) => Object.keys(LABELS).filter((name) => name.startsWith(folder) && !(name in REFUSED));
 /** A file that keeps a reference to the clock has to be loaded by the harness. */

@@ -1,11 +1,13 @@
-/** A naive search is the oracle, for crashes inside a step, symmetry, Sets and liveness. */
+/** A naive search is the oracle, for crashes inside a step, symmetry, Sets, liveness and deadlocks. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { always } from '../../../../model/authoring.ts';
 import { seedOr, sizeOf } from '../../../search.ts';
 import { verified } from '../fixture.ts';
 import { definitionOf, pairsFor } from './machines.ts';
-import { type Graph, graphOf, leadsToVerdict } from './search.ts';
-import { CONDITIONS, type ConditionName, sketches } from './sketches.ts';
+import { type Graph, graphOf, leadsToVerdict, waitingIn } from './search.ts';
+import { CONDITIONS, type ConditionName, STATES, sketches } from './sketches.ts';
 
 const SKETCHES = 30;
 /** Of each sketch, so many pairs of conditions that lead to each other, and as many that do not. */
@@ -48,5 +50,29 @@ test.each(seeds)(
     });
     fc.assert(agrees, { numRuns: SKETCHES, seed, endOnFailure: true });
     expect(Math.min(counts.held, counts.violated)).toBeGreaterThan(SKETCHES);
+  },
+);
+
+test.each(seeds)(
+  `the search finds the deadlocks of ${SKETCHES} sketches of seed %i that a naive search finds`,
+  (seed) => {
+    const counts = { held: 0, violated: 0 };
+    const agrees = fc.property(sketches, fc.subarray([...STATES]), (sketch, ends) => {
+      const graph = graphOf(sketch);
+      fc.pre(graph !== undefined);
+      const { roles, ...rest } = definitionOf(sketch, []);
+      const definition = {
+        ...rest,
+        roles: { hub: { ...roles.hub, ends }, node: { ...roles.node, ends } },
+        properties: { anything: always(() => true) },
+      };
+      const waiting = waitingIn(graph, ends);
+      const verdict = waiting.length > 0 ? 'violated' : 'held';
+      counts[verdict]++;
+      const { deadlock, properties } = verified(definition, { deadlock: 'fails' }).result;
+      expect([deadlock?.waiting ?? [], properties.at(-1)?.verdict]).toEqual([waiting, verdict]);
+    });
+    fc.assert(agrees, { numRuns: SKETCHES, seed, endOnFailure: true });
+    expect(Math.min(counts.held, counts.violated)).toBeGreaterThan(0);
   },
 );

@@ -32,6 +32,8 @@ interface Edge {
 export interface Graph {
   readonly seen: readonly (readonly Seen[])[];
   readonly edges: readonly (readonly Edge[])[];
+  /** By state: whether each party is up. */
+  readonly up?: readonly (readonly boolean[])[];
 }
 
 const MOST = { states: 1_500, messages: 4 };
@@ -208,7 +210,18 @@ export function graphOf(sketch: Sketch): Graph | undefined {
     const steps = world.parties.flatMap((_, who) => [...stepsOf(sketch, world, who)]);
     edges.push(steps.map(({ next, ...edge }) => ({ ...edge, to: numberOf(next) })));
   }
-  return { seen: worlds.map(({ parties }) => parties), edges };
+  const up = worlds.map(({ parties }) => parties.map(({ status }) => status === 'up'));
+  return { seen: worlds.map(({ parties }) => parties), edges, up };
+}
+
+/** Each role and state in which a party is left, outside the proper ends, when only faults or steps without any effect remain. */
+export function waitingIn({ seen, edges, up = [] }: Graph, ends: readonly string[]): readonly string[] {
+  const isEnd = (state: number) => (edges[state] ?? []).every(({ to, isFault }) => isFault || to === state);
+  const waitersIn = (state: number) =>
+    (seen[state] ?? []).flatMap((party, who) =>
+      up[state]?.[who] && !ends.includes(party.state) ? `${who === HUB ? 'hub' : 'node'} in ${party.state}` : [],
+    );
+  return [...new Set([...seen.keys()].filter(isEnd).flatMap(waitersIn))].sort();
 }
 
 function closureOf(start: readonly number[], next: (state: number) => readonly number[]): ReadonlySet<number> {

@@ -1,0 +1,48 @@
+/** The field `unreachable` of a system, a protocol or a draft: the handlers that its author knows never to be triggered. */
+import * as z from 'zod';
+import { nearestText } from '../nearest-name.ts';
+
+/** By the name of a machine: the events whose handlers are meant. */
+export type Unreachable = Readonly<Record<string, readonly string[] | undefined>>;
+
+export const unreachableSchema = z.record(
+  z.string(),
+  z.array(z.string(), "this must be a list of events, such as ['RESTART']"),
+);
+
+export const isMarked = (unreachable: Unreachable | undefined, machine: string, event: string): boolean =>
+  unreachable !== undefined && Object.hasOwn(unreachable, machine) && unreachable[machine]?.includes(event) === true;
+
+/** The advice that ends each message about such a handler. */
+export const orMark = (machine: string, event: string): string =>
+  `or write \`unreachable: { ${machine}: ['${event}'] }\` if that is meant`;
+
+export interface UnknownMark {
+  readonly name: string;
+  readonly reason: string;
+  readonly remedy: string;
+}
+
+/** The first name in the field that is no machine, or no event that its machine handles. */
+export function unknownMark(
+  unreachable: Unreachable | undefined,
+  handled: ReadonlyMap<string, readonly string[]>,
+): UnknownMark | undefined {
+  for (const [machine, events = []] of Object.entries(unreachable ?? {})) {
+    const known = handled.get(machine);
+    if (known === undefined)
+      return {
+        name: machine,
+        reason: `\`unreachable\` names "${machine}", which is no machine of this file`,
+        remedy: nearestText(machine, handled.keys()),
+      };
+    const event = events.find((each) => !known.includes(each));
+    if (event !== undefined)
+      return {
+        name: event,
+        reason: `\`unreachable\` names "${event}", for which ${machine} has no handler`,
+        remedy: nearestText(event, known),
+      };
+  }
+  return undefined;
+}
