@@ -8,20 +8,21 @@ appendFileSync(`${name}.books`, '');
 
 for await (const line of createInterface(process.stdin)) {
   const [number, hook, form] = line.split(' ');
-  const { key, compositeId, 'act.to': to } = Object.fromEntries(new URLSearchParams(form));
+  const { key, compositeId, parent, parentKey, 'act.to': to } = Object.fromEntries(new URLSearchParams(form));
   appendFileSync(`${name}.calls`, `${hook} ${key} ${compositeId}\n`);
   if (existsSync(`${name}.silent`)) continue;
   const books = readFileSync(`${name}.books`, 'utf8');
   const has = (what) => books.includes(`${what} ${key}`);
   const book = (what) => {
-    if (!has(what)) appendFileSync(`${name}.books`, `${what} ${key} ${compositeId}\n`);
+    if (!has(what)) appendFileSync(`${name}.books`, `${what} ${key} ${parent ?? compositeId}\n`);
     return 'done';
   };
   const hooks = {
     reserve: () => (has('released') || to === 'blocked' ? 'refused' : book('held')),
     post: () => (has('released') || to === 'closed' ? 'refused' : book('paid')),
     release: () => book('released'),
-    lookup: () => (has('paid') ? 'done' : 'absent'),
+    reverse: () => (books.includes(`paid ${parentKey}`) ? book('refunded') : 'refused'),
+    lookup: () => (has('paid') || has('refunded') ? 'done' : 'absent'),
   };
   process.stdout.write(`${number} ${hooks[hook]()}\n`);
 }

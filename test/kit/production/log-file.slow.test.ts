@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readdirSync, renameSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { site } from './fixtures.ts';
-import type { Party } from './site.ts';
+import type { Party } from './party.ts';
 
 const trips = (count: number) =>
   Array.from({ length: count }, (_, index) => ({ compositeId: `trip-${index}`, compositeDigest: 'd' }));

@@ -2,123 +2,40 @@
  * All parties of a production site as real processes in one folder: log server, sidecars with their hooks, coordinator.
  * With `KEEP_SITE=1`, the folder `finality-site-…` stays in the temporary folder, with all books and output.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import type { Socket } from 'node:net';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { waitUntil } from '../../../io/clock.ts';
-import { signal as send } from '../../../io/launch/tree.ts';
-import type { Disk } from '../../../io/power/disk.ts';
-import { type CompositeOrder, createIssuerKeys, issueComposite } from '../../../kit/issuer/issuer.ts';
+import type { Composite } from '../../../kit/coordinator/ports.ts';
+import {
+  type Compensation,
+  type CompensationOrder,
+  type CompositeOrder,
+  createIssuerKeys,
+  issueCompensation,
+  issueComposite,
+} from '../../../kit/issuer/issuer.ts';
 import { COMMAND } from '../../command.ts';
 import { freePort } from '../../free-port.ts';
 import { diskAt } from '../../io/power/machine.ts';
-import { post, TOKENS } from '../sidecars.ts';
+import { TOKENS } from '../sidecars.ts';
+import { Party } from './party.ts';
 
 const BANK = fileURLToPath(new URL('bank.mjs', import.meta.url));
-const STEPPED_CLOCK = fileURLToPath(new URL('stepped-clock.cjs', import.meta.url));
-const START_MS = 120_000;
 const built = (name: string): string => join(dirname(COMMAND[0]), `${name}.js`);
 
-type Members = Readonly<Record<string, unknown>>;
-
-/** One program over all its lives. It keeps its port, and its output is appended to NAME.txt. */
-export class Party {
-  readonly name: string;
-  readonly url: string;
-  /** The arguments of Node.js at the next start. */
-  args: readonly string[];
-  process: ChildProcess | undefined;
-  /** Where it keeps its files, if its power can be cut. */
-  readonly disk: Disk | undefined;
-  private readonly folder: string;
-
-  constructor(folder: string, name: string, port: number, args: readonly string[], disk?: Disk) {
-    this.disk = disk;
-    this.folder = folder;
-    this.name = name;
-    this.url = `http://127.0.0.1:${port}`;
-    this.args = [...args, '--port', String(port)];
-  }
-
-  get isRunning(): boolean {
-    return this.process?.exitCode === null && this.process.signalCode === null;
-  }
-
-  get output(): string {
-    return readFileSync(join(this.folder, `${this.name}.txt`), 'utf8');
-  }
-
-  /** Those of the sidecar, and those of the coordinator. */
-  get alerts(): readonly Members[] {
-    const lines = this.output.split('\n').filter((line) => /^ALERT |"alert":true/.test(line) && line.endsWith('}'));
-    return lines.map((line) => JSON.parse(line.replace(/^ALERT /, '')));
-  }
-
-  /** Resolves once it listens. `stderr`: a pipe in place of its file. */
-  async start(more: readonly string[] = [], stderr?: 'pipe'): Promise<this> {
-    const file = openSync(join(this.folder, `${this.name}.txt`), 'a');
-    const env = { ...process.env, CLOCK_FILE: `${this.name}.clock` };
-    const { disk } = this;
-    const node = [process.execPath, '--require', STEPPED_CLOCK, ...this.args, ...more];
-    const [program = '', ...args] = disk === undefined ? node : [disk.program, ...node];
-    const stdio = ['ignore', file, stderr ?? file, disk === undefined ? 'ignore' : 'pipe'] as const;
-    disk?.beforeStart();
-    this.process = spawn(program, args, { cwd: this.folder, env, stdio: [...stdio], detached: disk !== undefined });
-    disk?.attach(this.process.stdio[3] as Socket);
-    closeSync(file);
-    const answers = () =>
-      post(this.url, { method: 'initialize' }, TOKENS.service).then(
-        () => true,
-        () => !this.isRunning,
-      );
-    if (!(await waitUntil(answers, START_MS)) || !this.isRunning) throw new Error(`${this.name}: ${this.output}`);
-    return this;
-  }
-
-  /** Resolves with its exit code once it has ended. */
-  async stop(signal: 'SIGTERM' | 'SIGKILL'): Promise<number | null> {
-    if (this.process === undefined || !this.isRunning) return this.process?.exitCode ?? null;
-    const ended = once(this.process, 'exit');
-    this.signal(signal);
-    const [exitCode] = await ended;
-    /** The process that was waited for only stands in for a supervised one. */
-    await this.disk?.kill();
-    if (signal === 'SIGTERM') this.disk?.syncAll();
-    return exitCode;
-  }
-
-  signal(name: NodeJS.Signals): void {
-    if (this.disk === undefined) this.process?.kill(name);
-    else if (this.isRunning) send(-Number(this.process?.pid), name);
-  }
-
-  /** Kills it if it runs. What it has not synced is lost, or a seeded part of that. Its files may be changed afterwards. */
-  async cutPower(seed?: string): Promise<void> {
-    await this.stop('SIGKILL');
-    await this.disk?.cut(seed === undefined ? {} : { seed });
-    const { doubt } = this.disk?.use ?? { doubt: 'it has no disk' };
-    if (doubt !== undefined) throw new Error(`the power of ${this.name} was not cut: ${doubt}`);
-  }
-
-  /** From now on its `Date.now()` is off by so many ms. */
-  setClock(offsetMs: number): void {
-    writeFileSync(join(this.folder, `${this.name}.clock`), String(offsetMs));
-  }
-
-  /** The result, or `{ error }`. It uses the token of the caller who may. */
-  async call(method: string, params: object = {}): Promise<Members> {
-    const token = /stage|list|settle/.test(method) ? TOKENS.service : TOKENS.coordinator;
-    const { body } = await post(this.url, { jsonrpc: '2.0', id: 1, method, params }, token);
-    return Object(body.result ?? body);
-  }
-}
-
 /** What differs from a payment of 100 at the sink that has the child's name. */
-type Children = Readonly<Record<string, Partial<CompositeOrder['children'][number]>>>;
+export type Children = Readonly<Record<string, Partial<CompositeOrder['children'][number]>>>;
+
+const inFull = (children: Children): CompositeOrder['children'] =>
+  Object.entries(children).map(([childId, own]) => ({ childId, sinkId: childId, act: { cents: 100 }, ...own }));
+
+/** A line of a provider's books. That of a refund has the `compositeId` of the payment. */
+export interface Booking {
+  readonly what: string;
+  readonly key: string;
+  readonly compositeId: string;
+}
 
 export class ProductionSite {
   readonly folder = mkdtempSync(join(tmpdir(), 'finality-site-'));
@@ -180,21 +97,29 @@ export class ProductionSite {
 
   /** Issues a composite and stages its acts. `messages` has the params of prepare, commit and abort, by child. */
   async order(compositeId: string, children: Children, terms: Partial<CompositeOrder> = {}) {
-    const all = Object.entries(children).map(([childId, own]) => ({
-      childId,
-      sinkId: childId,
-      act: { cents: 100 },
-      ...own,
-    }));
-    for (const child of all) await this.sinks.get(child.sinkId)?.call('sink.stage', { compositeId, ...child });
-    const composite = issueComposite(this.keys.privateKey, { compositeId, children: all, ...terms });
+    await this.stage(compositeId, children);
+    const composite = this.issue(compositeId, children, terms);
     const register = { compositeId, compositeDigest: composite.compositeDigest };
     const messages = composite.children.map(({ childId, handle, ttlMs }) => ({ ...register, childId, handle, ttlMs }));
     return { composite, register, messages };
   }
 
-  /** The lines of a provider's books. */
-  books(name: string): readonly { readonly what: string; readonly key: string; readonly compositeId: string }[] {
+  async stage(compositeId: string, children: Children): Promise<void> {
+    for (const child of inFull(children)) await this.stageAt(child.sinkId, { compositeId, ...child });
+  }
+
+  issue(compositeId: string, children: Children, terms: Partial<CompositeOrder> = {}): Composite {
+    return issueComposite(this.keys.privateKey, { compositeId, children: inFull(children), ...terms });
+  }
+
+  /** Issues a compensation and stages its act. */
+  async compensation(order: CompensationOrder): Promise<Compensation> {
+    const compensation = issueCompensation(this.keys.privateKey, order);
+    await this.stageAt(order.sinkId, compensation);
+    return compensation;
+  }
+
+  books(name: string): readonly Booking[] {
     const file = this.path(`${name}.books`);
     const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(0, -1) : [];
     return lines
@@ -202,7 +127,7 @@ export class ProductionSite {
       .map(([what = '', key = '', compositeId = '']) => ({ what, key, compositeId }));
   }
 
-  count(name: string, what: 'held' | 'paid' | 'released'): number {
+  count(name: string, what: 'held' | 'paid' | 'released' | 'refunded'): number {
     return this.books(name).filter((line) => line.what === what).length;
   }
 
@@ -210,6 +135,12 @@ export class ProductionSite {
     await Promise.all([...this.parties.values()].map((party) => party.stop('SIGKILL')));
     await Promise.all([...this.parties.values()].map(({ disk }) => disk?.close()));
     if (process.env.KEEP_SITE === undefined) rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  private async stageAt(sinkId: string, params: object): Promise<void> {
+    const response = await this.sinks.get(sinkId)?.call('sink.stage', params);
+    if (response?.error !== undefined || response?.status !== undefined)
+      throw new Error(`${sinkId} has not staged the act: ${JSON.stringify(response)}`);
   }
 
   private async started(name: string, args: readonly string[]): Promise<Party> {

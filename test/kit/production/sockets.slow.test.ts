@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test, vi } from 'vitest';
 import { etcdCluster, PATIENCE_MS, postgres, site } from './fixtures.ts';
-import type { Party } from './site.ts';
+import type { Party } from './party.ts';
 
 /** TCP, UDP and sockets in the file system. */
 function listeningSockets({ process }: Party): readonly string[] {

@@ -1,12 +1,13 @@
 /** Real stores of a decision log, with what an administrator can do to them and read from them. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
 import { waitUntil, within } from '../../../io/clock.ts';
-import { portOf, Servers } from '../../conformance/log/servers.ts';
+import { procFile, signal } from '../../../io/launch/tree.ts';
+import { portOf, Servers, type StartedBy } from '../../conformance/log/servers.ts';
 import { freePort } from '../../free-port.ts';
 
 const START_MS = 120_000;
@@ -18,11 +19,17 @@ async function untilItAnswers(ask: () => Promise<unknown>): Promise<void> {
   if (!(await waitUntil(answers, START_MS))) throw new Error('the store does not start');
 }
 
+/** By PostgreSQL's names. After an immediate shutdown, it recovers as from a crash. */
+const SHUTDOWNS = { fast: 'SIGINT', immediate: 'SIGQUIT' } as const;
+
 export class Postgres {
   port = 0;
-  /** The folder of its socket. */
+  /** The folder of its data and its socket. */
   folder = '';
+  /** False while it is stopped or paused. */
+  isUp = false;
   private readonly servers = new Servers();
+  private server: (StartedBy & { readonly data: string; stop(): Promise<void> }) | undefined;
 
   get url(): string {
     return this.urlOf('finality');
@@ -32,12 +39,31 @@ export class Postgres {
     return `postgres://${role}@127.0.0.1:${port}/postgres`;
   }
 
+  /** After `shutDown`, it starts with the same data and port. */
   async start(): Promise<this> {
-    const server = await this.servers.running(await this.servers.postgres());
-    this.port = portOf(server);
-    this.folder = server.data;
+    this.server = await this.servers.running(this.server ?? (await this.servers.postgres()));
+    this.port = portOf(this.server);
+    this.folder = this.server.data;
     await untilItAnswers(() => this.sql('SELECT 1'));
+    this.isUp = true;
     return this;
+  }
+
+  async shutDown(mode: keyof typeof SHUTDOWNS): Promise<void> {
+    this.isUp = false;
+    signal(this.postmaster, SHUTDOWNS[mode]);
+    if (!(await waitUntil(async () => !existsSync(this.pidFile), START_MS))) throw new Error('the store does not stop');
+    await this.server?.stop();
+  }
+
+  /** Each process of PostgreSQL leads a group of its own, so they are signalled one by one. */
+  setPaused(isPaused: boolean): void {
+    const { postmaster } = this;
+    const name = isPaused ? 'SIGSTOP' : 'SIGCONT';
+    signal(postmaster, name);
+    const children = procFile(`${postmaster}/task/${postmaster}/children`).match(/\d+/g) ?? [];
+    for (const child of children) signal(Number(child), name);
+    this.isUp = !isPaused;
   }
 
   /** As the administrator, in a session of its own. */
@@ -53,6 +79,13 @@ export class Postgres {
     await this.sql('SELECT pg_reload_conf()');
   }
 
+  /** From now on it waits so long before each sync of its WAL. */
+  async delaySyncs(ms: number): Promise<void> {
+    await this.sql(`ALTER SYSTEM SET commit_delay = ${1000 * ms}`);
+    await this.sql('ALTER SYSTEM SET commit_siblings = 0');
+    await this.sql('SELECT pg_reload_conf()');
+  }
+
   /** Sessions of clients, by the server's own count. `waiting`: for the standby or for a lock. */
   async sessions(): Promise<{ readonly all: number; readonly waiting: number }> {
     const [counts] = await this.sql(`SELECT count(*)::int AS all,
@@ -63,6 +96,14 @@ export class Postgres {
 
   async close(): Promise<void> {
     this.servers.end();
+  }
+
+  private get pidFile(): string {
+    return join(this.folder, 'postmaster.pid');
+  }
+
+  private get postmaster(): number {
+    return Number.parseInt(readFileSync(this.pidFile, 'utf8'), 10);
   }
 }
 
@@ -111,6 +152,10 @@ export class EtcdCluster {
     const ended = once(process, 'exit');
     process.kill('SIGKILL');
     await ended;
+  }
+
+  setPaused(isPaused: boolean): void {
+    for (const { process } of this.nodes) process?.kill(isPaused ? 'SIGSTOP' : 'SIGCONT');
   }
 
   /** The most descriptors that a node has open, by its own metrics. */

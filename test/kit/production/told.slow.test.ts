@@ -2,7 +2,8 @@
 import { renameSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { PATIENCE_MS, site } from './fixtures.ts';
-import { bankHooks, type Party } from './site.ts';
+import type { Party } from './party.ts';
+import { bankHooks } from './site.ts';
 
 const soon = (work: () => unknown): Promise<unknown> => vi.waitFor(work, PATIENCE_MS);
 const commit = (log: Party, register: object) => log.call('log.cas', { ...register, value: 'COMMIT', writer: 'one' });

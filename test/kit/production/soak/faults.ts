@@ -4,11 +4,11 @@ import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { expect } from 'vitest';
 import { sleep } from '../../../../io/clock.ts';
-import type { Party } from '../site.ts';
-import type { EtcdCluster } from '../stores.ts';
-import { type Rig, SINKS } from './rig.ts';
-
-export type Pick = <Item>(items: readonly Item[]) => Item;
+import type { Party } from '../party.ts';
+import type { EtcdCluster, Postgres } from '../stores.ts';
+import { SINKS } from './orders.ts';
+import type { Pick } from './picker.ts';
+import type { Rig } from './rig.ts';
 
 export interface Fault {
   readonly name: string;
@@ -76,6 +76,15 @@ async function moveLogFile(rig: Rig): Promise<void> {
   server.args = [...server.args, '--store', `sqlite:${from}-moved`];
   await server.start();
   await rig.party('hotel').start();
+}
+
+/** The hotel starts while the database is down, and must find the COMMIT after its recovery. */
+async function crashDatabase(rig: Rig): Promise<void> {
+  const database = rig.log.database as Postgres;
+  await rig.payHalf();
+  await database.shutDown('immediate');
+  await rig.party('hotel').start();
+  await database.start();
 }
 
 export const FAULTS: readonly Fault[] = [
@@ -153,6 +162,15 @@ export const FAULTS: readonly Fault[] = [
       await rig.log.database?.setStandbyAway(false);
     },
   },
+  {
+    name: 'a restart of the database',
+    of: 'the surroundings',
+    needs: 'database',
+    strike({ log: { database } }, pick) {
+      return lasting(pick(SHORT_MS), (isDown) => (isDown ? database?.shutDown('fast') : database?.start()));
+    },
+  },
+  { name: 'a crash of the database, while one sink has paid', of: 'all', needs: 'database', strike: crashDatabase },
   {
     name: 'the death of each node in turn',
     of: 'all',

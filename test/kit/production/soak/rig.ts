@@ -1,51 +1,23 @@
 /** Two sidecars, a coordinator and a real log under a steady stream of orders. */
+import { onTestFinished } from 'vitest';
 import { sleep, waitUntil } from '../../../../io/clock.ts';
-import { etcdCluster, PATIENCE_MS, postgres, site } from '../fixtures.ts';
-import { Link } from '../link.ts';
-import type { Party, ProductionSite } from '../site.ts';
-import type { EtcdCluster, Postgres } from '../stores.ts';
-
-export type StoreName = 'SQLite' | 'PostgreSQL' | 'etcd';
-export const SINKS = ['bank', 'hotel'] as const;
+import type { Listed } from '../../../../kit/coordinator/ports.ts';
+import { PATIENCE_MS, site } from '../fixtures.ts';
+import type { Party } from '../party.ts';
+import { bankHooks, type ProductionSite } from '../site.ts';
+import { startIssuer } from './issuer.ts';
+import { type Log, logIn, type StoreName } from './log.ts';
+import { childrenOf, type Order, refuserOf, SINKS, type Terms, USUAL_TIMES, VALID_MS } from './orders.ts';
 
 const TIMES = ['--call-timeout', '2000', '--alert-after', '4000'];
 const ORDER_EVERY_MS = 300;
 const SHOWN_CHARACTERS = 3_000;
-const A_DAY_MS = 86_400_000;
-const USUAL = { ttlMs: 4_000, deadlineMs: 10_000 };
-
-interface Log {
-  /** As the parties are given it: through the links. */
-  readonly url: string;
-  readonly links: readonly Link[];
-  readonly server?: Party;
-  readonly database?: Postgres;
-  readonly cluster?: EtcdCluster;
-}
-
-async function logIn(store: StoreName, here: ProductionSite): Promise<Log> {
-  const portOf = async (link: Link) => (await link.open()).port;
-  if (store === 'SQLite') {
-    const server = await here.logServer();
-    const link = new Link(Number(new URL(server.url).port));
-    return { server, links: [link], url: `http://127.0.0.1:${await portOf(link)}` };
-  }
-  if (store === 'PostgreSQL') {
-    const database = await postgres();
-    const link = new Link(database.port);
-    return { database, links: [link], url: database.urlOf('finality', await portOf(link)) };
-  }
-  const cluster = await etcdCluster();
-  const links = cluster.nodes.map(({ port }) => new Link(port));
-  const ports = await Promise.all(links.map(portOf));
-  return { cluster, links, url: `etcd://${ports.map((port) => `127.0.0.1:${port}`).join()}` };
-}
 
 export class Rig {
   readonly site: ProductionSite;
   readonly log: Log;
-  /** The ids of the orders that were given to the coordinator. */
-  readonly orders: string[] = [];
+  /** Those that were given to the coordinator. */
+  readonly orders: Order[] = [];
   /** By sink: the keys of the holds that were made between a backup and its restore. */
   readonly forgottenHolds = new Map<string, Set<string>>(SINKS.map((name) => [name, new Set()]));
   private readonly placing = new Set<Promise<unknown>>();
@@ -59,11 +31,15 @@ export class Rig {
     this.log = log;
   }
 
-  static async start(store: StoreName): Promise<Rig> {
-    const here = site({ hasDisks: true });
+  /** It ends with the test. With `hasDisks`, the power of each party can be cut. */
+  static async start(store: StoreName, options: { readonly hasDisks: boolean }): Promise<Rig> {
+    const here = site(options);
     const rig = new Rig(here, await logIn(store, here));
-    await Promise.all(SINKS.map((name) => here.sidecar(name, rig.log.url, ['--quiet', ...TIMES])));
-    await here.coordinator(rig.log.url, TIMES);
+    onTestFinished(() => rig.close());
+    await Promise.all(
+      SINKS.map((name) => here.sidecar(name, rig.log.url, ['--quiet', ...TIMES], `reversible:${bankHooks(name)}`)),
+    );
+    await here.coordinator(rig.log.url, ['--ped', await startIssuer(here), ...TIMES]);
     await rig.payOne();
     return rig;
   }
@@ -73,9 +49,11 @@ export class Rig {
   }
 
   startOrders(): void {
+    let count = 0;
     this.stream = setInterval(() => {
       if (this.isCatchingUp) return;
-      const placed = this.place().finally(() => this.placing.delete(placed));
+      const terms = { ...USUAL_TIMES, refusedBy: refuserOf(++count) };
+      const placed = this.place(terms).finally(() => this.placing.delete(placed));
       this.placing.add(placed);
     }, ORDER_EVERY_MS);
   }
@@ -85,39 +63,35 @@ export class Rig {
     await Promise.all(this.placing);
   }
 
-  close(): void {
-    this.isClosed = true;
-    clearInterval(this.stream);
-    for (const link of this.log.links) link.close();
-  }
-
   has(sink: string, what: string, order: string): boolean {
     return this.site.books(sink).some((line) => line.what === what && line.compositeId === order);
   }
 
+  /** The orders that the coordinator has not finished. */
+  async openOrders(): Promise<readonly Listed[]> {
+    return Object(await this.party('coordinator').call('coordinator.list')).composites;
+  }
+
   /** Places orders until one is paid everywhere. */
   payOne(): Promise<string> {
-    return this.untilOneOrder('is paid', async () => {
-      const order = await this.place();
-      if (order === undefined) return undefined;
-      const isPaid = () => SINKS.every((sink) => this.has(sink, 'paid', order));
-      await waitUntil(
-        async () => isPaid() || SINKS.some((sink) => this.has(sink, 'released', order)),
-        USUAL.deadlineMs,
-      );
-      return isPaid() ? order : undefined;
-    });
+    const isPaid = (order: string) => SINKS.every((sink) => this.has(sink, 'paid', order));
+    return this.untilOneOrder('is paid', () => this.placeAndAwait(USUAL_TIMES, isPaid));
+  }
+
+  /** Places orders that the hotel refuses, until the bank has refunded one. */
+  refundOne(): Promise<string> {
+    const isRefunded = (order: string) => this.has('bank', 'refunded', order);
+    const terms = { ...USUAL_TIMES, refusedBy: 'hotel' };
+    return this.untilOneOrder('is refunded', () => this.placeAndAwait(terms, isRefunded));
   }
 
   /** Leaves an order that the bank has paid, and the hotel's sidecar killed after its promise. */
   payHalf(): Promise<string> {
-    const [bank, hotel, coordinator] = [this.party('bank'), this.party('hotel'), this.party('coordinator')];
+    const [bank, hotel] = [this.party('bank'), this.party('hotel')];
     const times = { ttlMs: 10_000, deadlineMs: 10_000 };
     const awaitsOnlyBank = async (order: string) => {
-      const { composites } = Object(await coordinator.call('coordinator.list'));
-      const { waitsFor = [] } =
-        composites.find(({ compositeId }: { compositeId: string }) => compositeId === order) ?? {};
-      return waitsFor.length === 1 && waitsFor[0].what === 'vote' && waitsFor[0].childId === 'bank';
+      const { waitsFor = [] } = (await this.openOrders()).find(({ compositeId }) => compositeId === order) ?? {};
+      return waitsFor.length === 1 && waitsFor[0]?.what === 'vote' && waitsFor[0].childId === 'bank';
     };
     return this.untilOneOrder('is half paid', async () => {
       if (!hotel.isRunning) await hotel.start();
@@ -129,6 +103,29 @@ export class Rig {
         ? order
         : undefined;
     });
+  }
+
+  /** Undefined if a sidecar was not there to stage its act. */
+  async stage(terms: Terms): Promise<Order | undefined> {
+    const order = { ...terms, id: `order-${++this.issued}` };
+    return this.site.stage(order.id, childrenOf(order)).then(
+      () => order,
+      () => undefined,
+    );
+  }
+
+  /** Gives it to the coordinator until that has answered. Its deadline counts from now. */
+  async submit(order: Order): Promise<void> {
+    const composite = this.site.issue(order.id, childrenOf(order), { deadlineMs: order.deadlineMs, validMs: VALID_MS });
+    this.orders.push(order);
+    const give = () => this.party('coordinator').call('coordinator.effectuate', composite);
+    while (!this.isClosed && !(await give().catch(() => undefined))) await sleep(200);
+  }
+
+  private close(): void {
+    this.isClosed = true;
+    clearInterval(this.stream);
+    for (const link of this.log.links) link.close();
   }
 
   /** On a busy machine, or beside another fault, an order may miss its deadline. The stream waits then. */
@@ -148,16 +145,21 @@ export class Rig {
     return [...this.site.parties.values()].map(stateOf).join('\n');
   }
 
-  /** Undefined if a sidecar was not there to stage its act. It is given to the coordinator until that has answered. */
-  private async place({ ttlMs, deadlineMs } = USUAL, onceStaged?: () => unknown): Promise<string | undefined> {
-    const order = `order-${++this.issued}`;
-    const children = { bank: { ttlMs }, hotel: { ttlMs } };
-    const staged = await this.site.order(order, children, { deadlineMs, validMs: A_DAY_MS }).catch(() => undefined);
-    if (staged === undefined) return undefined;
+  /** Resolves with the order's id, if it could be staged. */
+  private async place(terms: Terms, onceStaged?: () => unknown): Promise<string | undefined> {
+    const order = await this.stage(terms);
+    if (order === undefined) return undefined;
     onceStaged?.();
-    this.orders.push(order);
-    const give = () => this.party('coordinator').call('coordinator.effectuate', staged.composite);
-    while (!this.isClosed && !(await give().catch(() => undefined))) await sleep(200);
-    return order;
+    await this.submit(order);
+    return order.id;
+  }
+
+  /** Resolves with the order's id, if it has come to that end by its deadline. */
+  private async placeAndAwait(terms: Terms, hasEnded: (order: string) => boolean): Promise<string | undefined> {
+    const order = await this.place(terms);
+    if (order === undefined) return undefined;
+    const isReleased = () => SINKS.some((sink) => this.has(sink, 'released', order));
+    await waitUntil(async () => hasEnded(order) || isReleased(), terms.deadlineMs);
+    return hasEnded(order) ? order : undefined;
   }
 }

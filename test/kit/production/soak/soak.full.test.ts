@@ -2,28 +2,26 @@
  * Real sidecars, the coordinator and a real log under seeded faults. The seed fixes which faults strike whom,
  * in which order and for how long; what each meets is up to the machine.
  */
-import seedrandom from 'seedrandom';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { seedFor } from '../../../conformance/seed-for.ts';
 import { sampleOf, sizeOf } from '../../../search.ts';
 import { PATIENCE_MS } from '../fixtures.ts';
-import { type Pick, roundOf } from './faults.ts';
-import { complaints, watchCounters } from './judge.ts';
-import { Rig, type StoreName } from './rig.ts';
+import { watchCounters } from './counters.ts';
+import { roundOf } from './faults.ts';
+import { issueRefund } from './issuer.ts';
+import { complaints } from './judge.ts';
+import { STORE_NAMES } from './log.ts';
+import { picker } from './picker.ts';
+import { Rig } from './rig.ts';
 
 const SEED = seedFor('soak');
-const STORES = sampleOf<StoreName>(['SQLite', 'PostgreSQL', 'etcd'], 3);
-/** The first round is always played to its end. With the start and the end, the short soak takes a minute. */
-const FAULTS_MS = sizeOf({ sample: 45_000, whole: 120_000 });
-
-function picker(seed: string): Pick {
-  const random = seedrandom(seed);
-  return (items) => items[Math.floor(random() * items.length)] as (typeof items)[number];
-}
+const STORES = sampleOf(STORE_NAMES, 3);
+/** The first round is always played to its end, and the short soak has no other. */
+const FAULTS_MS = sizeOf({ sample: 0, whole: 120_000 });
 
 async function strike(rig: Rig, played: string[]): Promise<void> {
   const end = performance.now() + FAULTS_MS;
-  for (let round = 0; performance.now() < end; round++)
+  for (let round = 0; round === 0 || performance.now() < end; round++)
     for (const faults of roundOf(rig, picker(`${SEED} ${round}`))) {
       if (round > 0 && performance.now() >= end) return;
       played.push(faults.map(({ name }) => name).join(' with '));
@@ -31,15 +29,19 @@ async function strike(rig: Rig, played: string[]): Promise<void> {
     }
 }
 
+/** As an operator might by mistake. A provider would refund again under the new key, so the sink must not ask it. */
+async function askForSecondRefunds(rig: Rig): Promise<void> {
+  for (const { compositeId } of rig.site.books('bank').filter(({ what }) => what === 'refunded')) {
+    const second = await vi.waitFor(() => issueRefund(rig.site, compositeId, 'bank', 2), PATIENCE_MS);
+    await vi.waitFor(() => rig.party('bank').call('sink.compensate', second), PATIENCE_MS);
+  }
+}
+
 test.for(STORES)(
-  'with a log in %s, each order is paid once everywhere or nowhere, or an alert names it',
+  'with a log in %s, each order is paid once everywhere or nowhere, or is refunded once, or an alert names it',
   async (store, { annotate }) => {
-    const rig = await Rig.start(store);
+    const rig = await Rig.start(store, { hasDisks: true });
     const excessOfCounters = watchCounters(rig);
-    onTestFinished(async () => {
-      rig.close();
-      await excessOfCounters();
-    });
     const played: string[] = [];
     const story = () => `seed ${SEED}, after ${played.join('; ')}`;
     const comesToRest = () =>
@@ -54,6 +56,8 @@ test.for(STORES)(
     expect(await excessOfCounters(), story()).toEqual([]);
     await comesToRest();
     await rig.payOne();
+    await rig.refundOne();
+    await askForSecondRefunds(rig);
 
     played.push('a sidecar that stays dead, and a restart of the coordinator');
     const halfPaid = await rig.payHalf();
@@ -62,8 +66,8 @@ test.for(STORES)(
     await comesToRest();
     expect([rig.has('bank', 'paid', halfPaid), rig.has('hotel', 'paid', halfPaid)]).toEqual([true, false]);
     for (const { name, isRunning } of rig.site.parties.values()) expect(isRunning, name).toBe(name !== 'hotel');
-    await annotate(
-      `${rig.orders.length} orders, of which the hotel has paid ${rig.site.count('hotel', 'paid')}; ${story()}`,
-    );
+    const [paid, refunded] = [rig.site.count('hotel', 'paid'), rig.site.count('bank', 'refunded')];
+    const outcomes = `${rig.orders.length} orders, of which ${paid} were paid and ${refunded} refunded`;
+    await annotate(`${outcomes}; ${story()}`);
   },
 );
