@@ -13,7 +13,9 @@ import { claimRegisterOf } from '../../kit/sink/journal-claim.ts';
 import { COMMAND } from '../command.ts';
 import { KEYS, MemoryLog, Provider, SINK_ID } from './parties.ts';
 
-export const SIDECAR = [process.execPath, ...COMMAND, 'sidecar'].map(shellWord).join(' ');
+/** The command line of the sidecar of a built `finality.js`. */
+export const sidecarOf = (command: string): string => [process.execPath, command, 'sidecar'].map(shellWord).join(' ');
+export const SIDECAR = sidecarOf(COMMAND[0]);
 export const TOKENS = { coordinator: 'of-the-coordinator-4711', service: 'of-the-own-service-0815' } as const;
 export const program = (name: string): string => fileURLToPath(new URL(`programs/${name}`, import.meta.url));
 
@@ -97,9 +99,9 @@ export class Site {
   }
 
   /** A sidecar as in production. Of two equal options the later one counts. */
-  start(options = '', hooks = this.url): Running {
+  start(options = '', hooks = this.url, sidecar = SIDECAR): Running {
     const usual = `--sink-id ${SINK_ID} --port 0 --keys keys.json --callers callers.json --log ${this.url}/log`;
-    const command = `${SIDECAR} ${shellWord(hooks)} ${usual} ${options}`;
+    const command = `${sidecar} ${shellWord(hooks)} ${usual} ${options}`;
     const running = new Running({ command, kind: 'program', cwd: this.folder });
     this.started.push(running);
     return running;
