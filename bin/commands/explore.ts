@@ -7,7 +7,7 @@ import { orThrow, usageError } from '../../runs/input-error.ts';
 import { integerFrom, tunedDraftFrom } from '../../runs/inputs/documents.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
-import { boundsFrom, exploredAct } from '../../runs/inputs/exploration.ts';
+import { boundsFrom, exploredAct, refuseUnknownFaults } from '../../runs/inputs/exploration.ts';
 import { failureJson, isFailure } from '../../runs/inputs/failure-input.ts';
 import { isOwnModel, isTask } from '../../runs/inputs/input-kind.ts';
 import { ownSystemFrom } from '../../runs/inputs/own-system.ts';
@@ -136,6 +136,7 @@ function explorationFrom(file: string, options: ExploreOptions, command: Command
     throw usageError(
       `${file}: delegated tasks cannot be explored by hand; finality verify explores every schedule of one`,
     );
+  refuseUnknownFaults(options.allow);
   const settings = { ...options, composites: '1' };
   const { act, draft } = exploredAct(file, tunedDraftFrom(name), settings);
   return tunedExploration(compositeExplorable(draft, act, boundsFrom(settings, draft)));

@@ -10,7 +10,12 @@ import { readBytes } from '../../runs/files.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
 import { tunedDraftFrom } from '../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
-import { boundsFrom, type ExplorationOptions, exploredAct } from '../../runs/inputs/exploration.ts';
+import {
+  boundsFrom,
+  type ExplorationOptions,
+  exploredAct,
+  refuseUnknownFaults,
+} from '../../runs/inputs/exploration.ts';
 import { promela } from '../../sims/model-checker/export/promela.ts';
 import { compositeAssembly } from '../../sims/systems/composite/model-checked/assembly.ts';
 import { isJudgedByStep } from '../../sims/systems/composite/model-checked/observer.ts';
@@ -67,6 +72,7 @@ Examples:
       const property = isPropertyId(options.property) ? JUDGED.find(({ id }) => id === options.property) : undefined;
       if (property === undefined)
         throw usageError(`--property ${options.property}: use one of ${JUDGED.map(({ id }) => id).join(', ')}`);
+      refuseUnknownFaults(options.allow);
       const asked = tunedDraftFrom(options.draft);
       const sized = { ...(file === undefined && { children: '2' }), ...options };
       const { act, draft } = exploredAct(file ?? STRICT_EXAMPLE, asked, sized);

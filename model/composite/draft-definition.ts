@@ -20,6 +20,7 @@ import {
 } from '../input.ts';
 import type { GivenMachine, StateNames } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
+import { markComplaint, type Unreachable } from '../machine/unreachable.ts';
 import { nearestText } from '../nearest-name.ts';
 import { CLAIM_NAMES, type ClaimName, isClaimName } from './claims.ts';
 import type { Fold } from './coordinator.ts';
@@ -61,6 +62,8 @@ export interface DraftDefinition<Roles extends RoleMachines = Record<never, neve
   readonly timers?: Readonly<Record<string, Duration>>;
   /** Conditions on all legs, by their names. While the fold `x` holds, the head gets the event `FOLD.x`. */
   readonly folds?: Readonly<Record<string, FoldDefinition>>;
+  /** The events whose handlers are never triggered on purpose, by machine, as in `{ child: ['TIMER.retry'] }`. */
+  readonly unreachable?: Unreachable;
 }
 
 /** The draft that a file extends decides what else it may say. */
@@ -81,7 +84,17 @@ export function defineDraft(definition: object): object {
   return definition;
 }
 
-const MEMBERS = ['extends', 'switches', 'claims', 'rules', 'machines', 'timers', 'folds', ...OPEN_MEMBERS] as const;
+const MEMBERS = [
+  'extends',
+  'switches',
+  'claims',
+  'rules',
+  'machines',
+  'timers',
+  'folds',
+  'unreachable',
+  ...OPEN_MEMBERS,
+] as const;
 /**
  * Checks every member of what a file exports. `onlySwitches`: the file is JSON, which cannot hold rules or machines.
  */
@@ -102,6 +115,7 @@ export function readDefinition(file: unknown, onlySwitches = false): Parsed<Draf
     ...problemsIn(value.switches, ['switches'], (name) => unknownName(name, 'switches', SWITCH_NAMES)),
     ...problemsIn(value.rules, ['rules'], (name, reading) => ruleComplaint(name, String(reading))),
     ...problemsIn(value.machines, ['machines'], machineComplaint),
+    ...problemsIn(value.unreachable, ['unreachable'], markComplaint),
     ...SHAPES.flatMap(({ member, each, most, remedy }) => {
       const complaintOf = (_: string, given: unknown, index: number) =>
         each.safeParse(given).success && index < most
@@ -212,7 +226,7 @@ export function foldsOfDefinition({ folds = {} }: Pick<DraftDefinition, 'folds'>
 }
 
 /** What the machines of a file add to a draft. */
-export type Added = Pick<Written, 'timers' | 'folds' | 'starts' | 'digest' | 'isOpen'>;
+export type Added = Pick<Written, 'timers' | 'folds' | 'starts' | 'digest' | 'isOpen' | 'unreachable' | 'unchecked'>;
 
 /**
  * The draft that a definition describes. If it only sets switches, it gets the usual name for those switches; otherwise

@@ -7,6 +7,7 @@
 import { type NameParts, readParts, withOmission } from '../draft-name.ts';
 import { type Parsed, parsed, refused } from '../input.ts';
 import type { LeftOut } from '../machine/omissions.ts';
+import type { Unreachable } from '../machine/unreachable.ts';
 import { TIMERS, type Timer } from '../names.ts';
 import { expectedVerdict } from '../registry/index.ts';
 import type { ClaimName } from './claims.ts';
@@ -63,6 +64,10 @@ export interface Written {
   readonly digest?: string;
   /** The tuned engines cannot hold its machines. */
   readonly isOpen?: true;
+  /** The handlers that the file marks as never triggered on purpose. */
+  readonly unreachable?: Unreachable;
+  /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
+  readonly unchecked?: readonly string[];
 }
 
 /** The timers of a draft; an engine knows each by its place here. */

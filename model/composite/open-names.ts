@@ -6,6 +6,7 @@
 import { NameRefused } from '../machine/chart-names.ts';
 import { handledBy, handles, isHandledBy } from '../machine/dead-handlers.ts';
 import type { RoleMachine } from '../machine/setup.ts';
+import { isMarked } from '../machine/unreachable.ts';
 import { TIMERS } from '../names.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import { type Output, SENDER } from '../outputs.ts';
@@ -164,8 +165,9 @@ class Names {
       .flatMap(({ type, to }) => ((to === undefined ? mayBeReplied : roleOf(to) === role) ? [type] : []));
   }
 
-  private refuseDeaf(handlers: readonly string[], coming: readonly string[]): void {
-    const event = handlers.find(
+  private refuseDeaf(name: string, handlers: readonly string[], coming: readonly string[]): void {
+    const unmarked = handlers.filter((handler) => !isMarked(this.surroundings.unreachable, name, handler));
+    const event = unmarked.find(
       (handler) =>
         !coming.some((type) => isHandledBy(handler, type)) && !this.mentions(handler.replace(/^TIMER\./, '')),
     );
@@ -187,7 +189,7 @@ class Names {
       ...new Chart(role.machine).raises,
       ...this.comingTo(kind),
     ];
-    this.refuseDeaf(handledBy(role.machine), coming);
+    this.refuseDeaf(name, handledBy(role.machine), coming);
     for (const output of outputs) {
       if (output.type === 'disarm' && !coming.includes(`TIMER.${output.timer}`) && !this.mentions(output.timer))
         throw new NameRefused(
@@ -215,6 +217,7 @@ class Names {
     );
     const accesses = role === LOG_CLIENT ? ['READ', 'CAS'] : [];
     this.refuseDeaf(
+      role,
       [...chart.handlers.keys()],
       ['RESTART', ...accesses, ...happening, ...chart.raises, ...this.comingTo(role)],
     );

@@ -4,15 +4,18 @@
  */
 import { NameRefused } from '../machine/chart-names.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
-import { deadHandlers, handledBy, handles } from '../machine/dead-handlers.ts';
+import { handledBy, handles } from '../machine/dead-handlers.ts';
+import { handlerRemarks } from '../machine/handler-remarks.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 import { MachineRefused, MachineTable } from '../machine/table.ts';
+import type { Unreachable } from '../machine/unreachable.ts';
 import { TIMERS } from '../names.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import { LOG_REPLIES, type Output } from '../outputs.ts';
 import { prunedChart } from '../plain/pruned.ts';
 import { type Fold, foldsOf } from './coordinator.ts';
 import { lostInCrash, withEffectiveOutputs } from './crash.ts';
+import { droppedFieldsOf } from './dropped-fields.ts';
 import { heardByChild, legEvent, messageText, refusalOf } from './heard-events.ts';
 import {
   BUILT,
@@ -23,6 +26,7 @@ import {
   type MachineKind,
   type OwnMachines,
 } from './machines.ts';
+import { answering, narrated } from './own-log.ts';
 import { checkOutput, checkTags, tagsOf } from './own-outputs.ts';
 import { withObservedPromises } from './promise-status.ts';
 import { firstAttemptOf } from './retries.ts';
@@ -42,11 +46,14 @@ export interface ClosedCharts {
   readonly timers: readonly string[];
   /** What is named but has no effect. */
   readonly notes: readonly string[];
+  /** As in `Written`. */
+  readonly unchecked?: readonly string[];
 }
 
 export interface Surroundings {
   readonly rules: Rules;
   readonly folds: readonly Fold[];
+  readonly unreachable?: Unreachable | undefined;
   /** Whether a property of the draft's own reads a tag. */
   readonly readsTag: (tag: string) => boolean;
   /** Told where the work is, so that a chart that loops can be located. */
@@ -75,6 +82,7 @@ class Closing {
   private readonly alphabets: Readonly<Record<MachineKind, EventObject[]>>;
   private readonly surroundings: Surroundings;
   private readonly notes = new Set<string>();
+  private readonly unchecked: string[] = [];
   private readonly timers = new Set<string>();
 
   constructor(own: OwnCharts, surroundings: Surroundings) {
@@ -101,7 +109,7 @@ class Closing {
     }
     for (const [name, table] of tables) within(name, () => this.check(name, table));
     const played = new Map([...tables].map(([name, table]) => [name, asPlayed(kindOfChart(name), table)]));
-    return { ...joined(played), timers: [...this.timers], notes: [...this.notes] };
+    return { ...joined(played), timers: [...this.timers], notes: [...this.notes], unchecked: this.unchecked };
   }
 
   private close(name: ChartName, role: RoleMachine): ClosedMachine {
@@ -245,7 +253,7 @@ class Closing {
   /** What can be judged only once every event is known. */
   private check(name: ChartName, table: ClosedMachine): void {
     const { rows } = table;
-    const { rules, folds, readsTag } = this.surroundings;
+    const { rules, folds, unreachable, readsTag } = this.surroundings;
     const kind = kindOfChart(name);
     const role = this.charts.get(name) as RoleMachine;
     const given = BUILT[kind](rules);
@@ -270,12 +278,11 @@ class Closing {
         ? rules.coordinator === 'rogue'
         : !type.startsWith('FOLD.') || rules.profile !== 'strict' || holding.includes(type);
     const isRead = (tag: string) => readsTag(tag) || (kind === 'leg' && folds.some(({ tags }) => tags.includes(tag)));
-    for (const note of [
-      ...checkTags(kind, role, isRead),
-      ...lostInCrash(table),
-      ...deadHandlers(role, given.machine, mayCome),
-    ])
-      this.notes.add(`machine "${name}": ${note}`);
+    const ofStates = [...checkTags(kind, role, isRead), ...lostInCrash(table)];
+    const dropped = droppedFieldsOf(kind, role.alphabet);
+    const { notes, unchecked } = handlerRemarks(role, given.machine, { name, unreachable, mayCome, dropped });
+    this.unchecked.push(...unchecked);
+    for (const note of [...ofStates, ...notes]) this.notes.add(`machine "${name}": ${note}`);
   }
 }
 
@@ -323,24 +330,9 @@ function refuseUnstarted(outputs: readonly Output[], given: RoleMachine): void {
   }
 }
 
-/** An access that the log leaves without an answer ends as one whose answer is lost. */
-function answering(log: ClosedMachine): ClosedMachine {
-  const { states, alphabet } = log;
-  const rows = new Map(log.rows.map((row) => [row[0], row]));
-  for (let row = 0; row < states.length * alphabet.length; row++) {
-    const { type } = alphabet[row % alphabet.length] as EventObject;
-    const [, next = Math.floor(row / alphabet.length), outputs = []] = rows.get(row) ?? [];
-    if (!/^(READ|CAS|WRITE)/.test(type) || outputs.some((each) => each.type === 'answer' || each.type === 'later'))
-      continue;
-    const reply = type.startsWith('READ') ? 'READ.unknown' : 'CAS.unknown';
-    rows.set(row, [row, next, [...outputs, { type: 'answer', reply }]]);
-  }
-  return { ...log, rows: [...rows.values()].sort(([a], [b]) => a - b) };
-}
-
 /** A table as every engine runs it. */
 function asPlayed(kind: MachineKind, table: ClosedMachine): ClosedMachine {
-  if (kind === 'log') return answering(table);
+  if (kind === 'log') return narrated(answering(table));
   const effective = withEffectiveOutputs(table);
   return kind === 'child' ? withObservedPromises(effective) : effective;
 }

@@ -85,7 +85,10 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
       isName('a message', output.message?.type);
       if (output.message.type === 'VOTE') isName('a vote', output.message.vote);
       if (kind !== 'child' && output.message.type === 'PREPARE') checkPrepare(output.message);
-      return [];
+      if (kind !== 'operator' || output.message.type === 'OPERATOR') return [];
+      return [
+        `its message "${output.message.type}" arrives at once and exactly once, so a delay, a loss and a duplicate are not checked; send it from a role of your own to check those`,
+      ];
     case 'call': {
       const { access } = output;
       oneOf('operation of the log', access?.operation, ['read', 'cas']);

@@ -35,12 +35,12 @@ export function closedForActs(
 ): ClosedForActs | { readonly problems: readonly InputProblem[] } {
   const read = readFamilyDefinition(family, value);
   if (!read.ok) return read;
-  const { machines: changes = {} } = read.value;
+  const { machines: changes = {}, unreachable } = read.value;
   const data = { ...read.value, machines: Object.keys(changes) };
   const draft = familyDraftOf(family, data, [], path, more);
   if (!draft.ok) return draft;
   const all = (acts?.kind === family.kind ? acts.all : []).map((act) => {
-    const notes = new Set<string>();
+    const [notes, unchecked] = [new Set<string>(), new Set<string>()];
     const chartOf = (name: string, given: RoleMachine) => {
       const change = changes[name];
       if (change === undefined) return undefined;
@@ -49,8 +49,16 @@ export function closedForActs(
       for (const text of made.notes) notes.add(`machine "${name}": ${text}`);
       return made.role.machine;
     };
-    return { notes, own: ownMachinesFor(family, draft.value, act, { chartOf, say, note: (text) => notes.add(text) }) };
+    const [note, noteUnchecked] = [(text: string) => notes.add(text), (text: string) => unchecked.add(text)];
+    const own = ownMachinesFor(family, draft.value, act, { chartOf, say, note, noteUnchecked, unreachable });
+    return { notes, unchecked, own };
   });
-  const notes = [...(all[0]?.notes ?? [])].filter((text) => all.every((each) => each.notes.has(text)));
-  return { data, closed: all.map(({ own }) => own), notes };
+  const ofEveryAct = (kind: 'notes' | 'unchecked'): readonly string[] =>
+    [...(all[0]?.[kind] ?? [])].filter((text) => all.every((each) => each[kind].has(text)));
+  const unchecked = ofEveryAct('unchecked');
+  return {
+    data: { ...data, ...(unchecked.length > 0 && { unchecked }) },
+    closed: all.map(({ own }) => own),
+    notes: ofEveryAct('notes'),
+  };
 }

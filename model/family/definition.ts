@@ -7,6 +7,7 @@ import { withoutVersion } from '../format-version.ts';
 import { type Complaint, type Parsed, parsed, problemsIn } from '../input.ts';
 import type { GivenMachine, StateNames } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
+import { markComplaint, type Unreachable } from '../machine/unreachable.ts';
 import { nearestText } from '../nearest-name.ts';
 import type { RuleTable } from '../rule.ts';
 import type { SagaRules, SagaSwitches } from '../saga/rules.ts';
@@ -22,6 +23,8 @@ interface DefinitionOf<Base extends string, Switches, Rules, States extends Stat
   readonly rules?: Partial<Rules>;
   /** In ms. In runs with a clock, an added timer that is not here draws a duration at each start. */
   readonly timers?: Readonly<Record<string, number>>;
+  /** The events whose handlers are never triggered on purpose, by machine. */
+  readonly unreachable?: Unreachable;
   readonly machines?: {
     readonly [Name in keyof States]?: (
       given: GivenMachine<States[Name]>,
@@ -44,12 +47,14 @@ export type FamilyDefinition = DefinitionOf<string, Values, Values, Readonly<Rec
 /** What is data in a definition, and the names of the machines that it changes. */
 export interface FamilyData extends Omit<FamilyDefinition, 'machines'> {
   readonly machines: readonly string[];
+  /** As in `Written`. */
+  readonly unchecked?: readonly string[];
 }
 
 /** A seeded run ends once it has stood still for 30 s, so a much longer timer would never fire in it. */
 const LONGEST_TIMER = 10_000;
 
-const MEMBERS = ['extends', 'switches', 'rules', 'timers', 'machines'];
+const MEMBERS = ['extends', 'switches', 'rules', 'timers', 'machines', 'unreachable'];
 
 const unknownName = (name: string, what: string, known: readonly string[]): Complaint =>
   known.includes(name)
@@ -67,6 +72,7 @@ export function readFamilyDefinition(family: Family, file: unknown, onlySwitches
     ...problemsIn(value, [], (name) => unknownName(name, `field of this draft of ${of}`, members)),
     ...problemsIn(value.switches, ['switches'], (name, reading) => switchComplaint(rules, name, reading)),
     ...problemsIn(value.rules, ['rules'], (name, reading) => ruleComplaint(rules, name, reading)),
+    ...problemsIn(value.unreachable, ['unreachable'], markComplaint),
     ...problemsIn(value.timers, ['timers'], (_, ms) =>
       typeof ms === 'number' && Number.isInteger(ms) && ms >= 1 && ms <= LONGEST_TIMER
         ? undefined
@@ -108,7 +114,7 @@ function ruleComplaint(rules: RuleTable, name: string, reading: unknown): Compla
 /** A definition that only sets switches gets the usual name for them. `more` is what follows the name of the file. */
 export function familyDraftOf<Draft extends FamilyDraft>(
   family: Family<Draft, never>,
-  { extends: base, switches = {}, rules = {}, timers = {}, machines }: FamilyData,
+  { extends: base, switches = {}, rules = {}, timers = {}, machines, unchecked }: FamilyData,
   closed: readonly OwnMachines[],
   file: string,
   more: readonly string[],
@@ -122,6 +128,13 @@ export function familyDraftOf<Draft extends FamilyDraft>(
     ...start.value,
     name: [file, ...more].join('+'),
     rules: { ...start.value.rules, ...rules },
-    written: { from: start.value.name, rules: own, machines, durations: timers, closed },
+    written: {
+      from: start.value.name,
+      rules: own,
+      machines,
+      durations: timers,
+      closed,
+      ...(unchecked && { unchecked }),
+    },
   });
 }

@@ -22,6 +22,8 @@ export interface Written {
   /** In ms, for the timers whose duration it gives. */
   readonly durations: Readonly<Record<string, number>>;
   readonly closed: readonly OwnMachines[];
+  /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
+  readonly unchecked?: readonly string[];
 }
 
 export interface FamilyDraft {

@@ -10,9 +10,11 @@ import { within } from '../composite/own-machines.ts';
 import { checkObservation, tagsOf } from '../composite/own-outputs.ts';
 import { NameRefused } from '../machine/chart-names.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
-import { deadHandlers, handledBy, handles } from '../machine/dead-handlers.ts';
+import { handledBy, handles } from '../machine/dead-handlers.ts';
+import { handlerRemarks } from '../machine/handler-remarks.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 import { MachineTable } from '../machine/table.ts';
+import { refuseUnknownMark, type Unreachable } from '../machine/unreachable.ts';
 import { nearestText } from '../nearest-name.ts';
 import type { Output } from '../outputs.ts';
 import { prunedChart } from '../plain/pruned.ts';
@@ -36,18 +38,25 @@ export interface Redrawing {
   readonly say: (line: string) => void;
   /** Told what is named but has no effect. */
   readonly note: (text: string) => void;
+  /** Told of a mistake that keeps a handler from being checked. */
+  readonly noteUnchecked: (text: string) => void;
+  readonly unreachable: Unreachable | undefined;
 }
 
 /** Throws `MachineRefused`. */
 export function ownMachinesFor(family: Family, draft: FamilyDraft, act: unknown, redrawing: Redrawing): OwnMachines {
-  const { chartOf, say, note } = redrawing;
+  const { chartOf, say, unreachable } = redrawing;
   const all = Object.keys(family.parties).map((name): Drawn => {
     const given = family.given(draft, act, name);
     const machine = chartOf(name, given) ?? given.machine;
     return { name, given, role: given.role, machine, alphabet: [...given.alphabet] };
   });
   const own = all.filter(({ machine, given }) => machine !== given.machine);
-  const wiring = new Wiring(family, all, note);
+  refuseUnknownMark(
+    unreachable,
+    own.map(({ name, machine }) => [name, machine] as const),
+  );
+  const wiring = new Wiring(family, all, redrawing);
   const machines: Record<string, ClosedMachine> = {};
   /** The chart has the outputs of states that this act does not reach; the table has those that actions compute. */
   for (const each of own) wiring.connect(each, outputsIn(each.machine));
@@ -99,15 +108,15 @@ class Wiring {
   added = 0;
   private readonly family: Family;
   private readonly all: readonly Drawn[];
-  private readonly note: Redrawing['note'];
+  private readonly redrawing: Redrawing;
   private readonly seen = new Set<string>();
   /** Timers that are stopped or resumed. */
   private readonly used: { readonly by: Drawn; readonly timer: string }[] = [];
 
-  constructor(family: Family, all: readonly Drawn[], note: Redrawing['note']) {
+  constructor(family: Family, all: readonly Drawn[], redrawing: Redrawing) {
     this.family = family;
     this.all = all;
-    this.note = note;
+    this.redrawing = redrawing;
   }
 
   connect(from: Drawn, outputs: readonly Output[]): void {
@@ -126,7 +135,10 @@ class Wiring {
       throw new NameRefused(timer, `it uses the timer "${timer}", which it never starts`, nearestText(timer, timers));
     const tag = tagsOf(each).find((name) => !tags.includes(name));
     if (tag !== undefined) throw new NameRefused(tag, `nothing reads the tag "${tag}"`, nearestText(tag, tags));
-    for (const text of deadHandlers(each, each.given.machine, () => true)) this.note(`machine "${each.name}": ${text}`);
+    const { note, noteUnchecked, unreachable } = this.redrawing;
+    const { notes, unchecked } = handlerRemarks(each, each.given.machine, { name: each.name, unreachable });
+    for (const text of notes) note(`machine "${each.name}": ${text}`);
+    for (const text of unchecked) noteUnchecked(text);
   }
 
   private follow(from: Drawn, output: Output): void {

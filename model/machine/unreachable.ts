@@ -1,6 +1,10 @@
 /** The field `unreachable` of a system, a protocol or a draft: the handlers that its author knows never to be triggered. */
+import type { AnyStateMachine } from 'xstate';
 import * as z from 'zod';
+import type { Complaint } from '../input.ts';
 import { nearestText } from '../nearest-name.ts';
+import { NameRefused } from './chart-names.ts';
+import { handledBy } from './dead-handlers.ts';
 
 /** By the name of a machine: the events whose handlers are meant. */
 export type Unreachable = Readonly<Record<string, readonly string[] | undefined>>;
@@ -46,3 +50,18 @@ export function unknownMark(
   }
   return undefined;
 }
+
+/** The same for the machines of a draft. It throws `NameRefused`. */
+export function refuseUnknownMark(
+  unreachable: Unreachable | undefined,
+  machines: Iterable<readonly [string, AnyStateMachine]>,
+): void {
+  const mark = unknownMark(unreachable, new Map([...machines].map(([name, machine]) => [name, handledBy(machine)])));
+  if (mark !== undefined) throw new NameRefused(mark.name, mark.reason, mark.remedy);
+}
+
+/** For the readers of drafts, which check each member by hand. */
+export const markComplaint = (_: string, events: unknown): Complaint =>
+  Array.isArray(events) && events.every((each) => typeof each === 'string')
+    ? undefined
+    : { reason: 'this is no list of events', remedy: "write it like child: ['TIMER.retry']" };

@@ -14,7 +14,7 @@ import type { ObservationBody } from '../observation.ts';
 import type { Output } from '../outputs.ts';
 import { type Happening, PARTS, type Part, type ProtocolDefinition, type ProtocolProperty } from './definition.ts';
 import { definitionSchema } from './definition-schema.ts';
-import { eventsOf, slipIn } from './names.ts';
+import { deadHandlersIn, eventsOf, slipIn, uncheckedText } from './names.ts';
 
 export interface ClosedProtocol {
   readonly name: string;
@@ -28,6 +28,9 @@ export interface ClosedProtocol {
   readonly properties: readonly ProtocolProperty[];
   /** Everything that the charts could lack, by its name: `participant.working.PREPARE`. */
   readonly pieces: readonly string[];
+  readonly unreachable?: NonNullable<ProtocolDefinition['unreachable']>;
+  /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
+  readonly unchecked?: readonly string[];
 }
 
 const MOST_STATES = 1024;
@@ -60,7 +63,22 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
   ) as Record<Part, ClosedMachine>;
   const { name, participants, events, mishaps, losesMessages = false, timers = {}, properties } = definition;
   const named = definition.names && { names: definition.names };
-  return parsed({ name, participants, ...named, charts, events, mishaps, losesMessages, timers, properties, pieces });
+  const unchecked = deadHandlersIn(definition).map(uncheckedText);
+  const { unreachable } = definition;
+  const idle = { ...(unreachable && { unreachable }), ...(unchecked.length > 0 && { unchecked }) };
+  return parsed({
+    name,
+    participants,
+    ...named,
+    charts,
+    events,
+    mishaps,
+    losesMessages,
+    timers,
+    properties,
+    pieces,
+    ...idle,
+  });
 }
 
 function closed(

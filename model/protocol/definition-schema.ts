@@ -1,5 +1,7 @@
 /** The shape of a protocol definition in a file. What a chart may use is checked when it is compiled to a table. */
+
 import * as z from 'zod';
+import { unreachableSchema } from '../machine/unreachable.ts';
 import { PARTS } from './definition.ts';
 
 const name = z.string().min(1).max(128);
@@ -14,6 +16,7 @@ const happening = z.strictObject({
   to: z.enum(PARTS),
   event: name,
   when: z.union([ofParticipants, z.array(ofParticipants).min(1).max(4)]).optional(),
+  readsOthers: z.literal(true).optional(),
   after: z.int().min(1).max(1_000_000).optional(),
 });
 const party = name.refine(
@@ -39,6 +42,7 @@ export const definitionSchema = z.strictObject({
   mishaps: z.array(happening).max(64).optional(),
   losesMessages: z.literal(true).optional(),
   timers: z.record(name, z.int().min(1).max(1_000_000)).optional(),
+  unreachable: unreachableSchema.optional(),
   properties: z
     .array(
       z

@@ -49,6 +49,8 @@ export interface Happening {
   readonly event: string;
   /** It waits for this, or for all of these together. */
   readonly when?: OfParticipants | readonly OfParticipants[];
+  /** `when` is meant to read the state of another party, as a failure detector does. */
+  readonly readsOthers?: true;
   /** Of an event in a simulated run: the ms that it waits once it is possible; absent: 20. Mishaps and `verify` do not wait. */
   readonly after?: number;
 }
@@ -90,6 +92,8 @@ export interface ProtocolDefinition {
   readonly losesMessages?: true;
   /** Timers of the coordinator and of participants, each with the ms after which its event `TIMER.name` arrives. */
   readonly timers?: Readonly<Record<string, number>>;
+  /** The events whose handlers are never triggered on purpose, by chart, as in `{ participant: ['TIMER.ttl'] }`. */
+  readonly unreachable?: { readonly [Chart in Part]?: readonly string[] };
   readonly properties: readonly ProtocolProperty[];
 }
 

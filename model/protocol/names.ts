@@ -2,6 +2,7 @@
 
 import type { InputProblem } from '../input.ts';
 import { listOf } from '../machine/redraw.ts';
+import { isMarked, orMark, unknownMark } from '../machine/unreachable.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import { type Chart, type ChartState, PARTS, type Part, type ProtocolDefinition } from './definition.ts';
 
@@ -31,7 +32,7 @@ function saidBy(chart: Chart, type: string): readonly string[] {
     });
 }
 
-const tagsOf = (chart: Chart): readonly string[] => statesOf(chart).flatMap(({ tags }) => listOf(tags));
+export const tagsOf = (chart: Chart): readonly string[] => statesOf(chart).flatMap(({ tags }) => listOf(tags));
 
 /** A condition on a tag that no state has never holds, so a property with it would hold whatever happens. */
 function untaggedIn({ coordinator, memory, participant, ...rest }: ProtocolDefinition): InputProblem | undefined {
@@ -108,7 +109,7 @@ function wordsIn(definition: ProtocolDefinition): readonly (readonly [by: string
   ];
 }
 
-/** A handler that nothing can trigger. */
+/** A handler that nothing can trigger, and that the file does not mark as unreachable. */
 export interface DeadHandler {
   readonly part: Part;
   readonly event: string;
@@ -126,7 +127,7 @@ export function deadHandlersIn(definition: ProtocolDefinition): readonly DeadHan
   return PARTS.flatMap((part) => {
     const coming = words.flatMap(([, word, to]) => (to === part ? [word] : []));
     return [...eventsOf(definition[part])]
-      .filter((event) => !coming.includes(event))
+      .filter((event) => !coming.includes(event) && !isMarked(definition.unreachable, part, event))
       .map((event) => ({
         part,
         event,
@@ -134,6 +135,22 @@ export function deadHandlersIn(definition: ProtocolDefinition): readonly DeadHan
         text: `nothing can trigger the handler "${event}" of the ${part} (${nearestText(event, coming)})`,
       }));
   });
+}
+
+/** What the author has probably forgotten. */
+export function uncheckedText({ part, event }: DeadHandler): string {
+  const timer = /^TIMER\.(.+)/.exec(event)?.[1];
+  const remedy =
+    timer === undefined ? 'list it in `events` or `faults`, let a chart send it' : `add startTimer('${timer}')`;
+  return `the ${part} handles "${event}", which never comes to it: ${remedy}, ${orMark(part, event)}`;
+}
+
+function unknownMarkIn(definition: ProtocolDefinition): InputProblem | undefined {
+  const mark = unknownMark(
+    definition.unreachable,
+    new Map(PARTS.map((part) => [part, [...eventsOf(definition[part])]])),
+  );
+  return mark && { pointer: '/unreachable', reason: mark.reason, remedy: mark.remedy };
 }
 
 function misspeltIn(definition: ProtocolDefinition): InputProblem | undefined {
@@ -185,4 +202,8 @@ function isMeantAsMember(name: string, value: unknown, chart: Chart): boolean {
 
 /** The first name that would silently do nothing, or make a property hold whatever happens. */
 export const slipIn = (definition: ProtocolDefinition): InputProblem | undefined =>
-  unheardIn(definition) ?? untaggedIn(definition) ?? misspeltIn(definition) ?? unknownIn(definition);
+  unheardIn(definition) ??
+  untaggedIn(definition) ??
+  unknownMarkIn(definition) ??
+  misspeltIn(definition) ??
+  unknownIn(definition);

@@ -3,7 +3,7 @@
  * shows every object that the field may hold, and no two of them are equal. The contents then tell which object it is.
  */
 import type { Chart } from './chart.ts';
-import { dataText } from './data.ts';
+import { dataText, sealed } from './data.ts';
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
@@ -40,8 +40,12 @@ export class ConstantObjects {
     }
   }
 
-  /** The author's own object with these contents, if the field keeps the identity of its objects. */
-  originalOf(field: string, value: unknown): object | undefined {
-    return frozen(this.objects.get(field)?.get(dataText(value)));
+  /** A context that cannot be changed. It has copies, but the author's own object in each field that keeps its identity. */
+  sealedContext(context: object, keepsOrder: boolean): Record<string, unknown> {
+    const sealedField = ([field, value]: [string, unknown]): readonly [string, unknown] => {
+      const original = this.objects.get(field)?.get(dataText(value));
+      return [field, original === undefined ? sealed(value, keepsOrder) : frozen(original)];
+    };
+    return Object.fromEntries(Object.entries(context).map(sealedField));
   }
 }

@@ -18,8 +18,14 @@ const TEST = new RegExp(
   String.raw`\berror${FIELDS}(?:\s*([!=]==?|[<>]=?)\s*|\??\.(includes|startsWith|endsWith)\()${LITERAL}`,
   'g',
 );
+/** What may stand before and after a whole operand of `&&` or `||`. So `typeof event.error.code === 'number'` is no comparison. */
+const BEFORE = String.raw`(?<=(?:=>|\breturn|\(|&&|\|\|)\s*)`;
+const AFTER = String.raw`(?=\s*(?:[);}]|&&|\|\||$))`;
 /** The tests whose result for any error is their result for one of the errors that are made up. */
-const COMPARISON = new RegExp(String.raw`\bevent\.error${FIELDS}\s*(?:[!=]==?|[<>]=?)\s*${LITERAL}`, 'g');
+const COMPARISON = new RegExp(
+  String.raw`${BEFORE}event\.error${FIELDS}\s*(?:[!=]==?\s*${LITERAL}|[<>]=?\s*-?\d+)${AFTER}`,
+  'g',
+);
 
 const literalValue = (literal: string): unknown => (/^['"]/.test(literal) ? literal.slice(1, -1) : JSON.parse(literal));
 

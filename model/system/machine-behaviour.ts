@@ -4,7 +4,7 @@ import type { AnyMachineSnapshot } from 'xstate';
 import { AFTER, type MachineParty, outputsOf, skippedAction } from './action-outputs.ts';
 import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from './chart.ts';
 import { ConstantObjects } from './constant-objects.ts';
-import { dataText, eventText, otherOrders, renamed, reorderedFields, sealed } from './data.ts';
+import { dataText, eventText, otherOrders, renamed, reorderedFields } from './data.ts';
 import { endedBy, refuseGuardOnUnlistedError } from './invocations.ts';
 import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from './model.ts';
 import { hasObjects, withObjectsOf } from './object-identity.ts';
@@ -299,12 +299,7 @@ export class MachineBehaviour implements Behaviour<State> {
     if (this.first === undefined) seen.fields.beginsWith(given.context);
     else seen.fields.checkAssigned(given.context);
     for (const node of given._nodes) seen.rested.add(node.id);
-    const context = Object.fromEntries(
-      Object.entries(given.context).map(([field, value]) => [
-        field,
-        this.constants.originalOf(field, value) ?? sealed(value, keepsOrder),
-      ]),
-    );
+    const context = this.constants.sealedContext(given.context, keepsOrder);
     const snapshot = { ...given, context: this.guarded(context) };
     const state = {
       snapshot,

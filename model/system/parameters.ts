@@ -1,7 +1,6 @@
 /** The parameters of a system, such as its number of nodes. A setting is written `nodes=4`. */
 import { isObject, type Parsed, parsed, refused } from '../input.ts';
 import { nearestText } from '../nearest-name.ts';
-import { strict } from './state-view.ts';
 
 export type ParameterValues = Readonly<Record<string, number | boolean>>;
 
@@ -31,6 +30,15 @@ function checkDeclaration(values: ParameterValues): void {
   }
 }
 
+/** A misspelt parameter would be undefined, and `count: undefined` means one party. */
+const declaredOnly = (values: ParameterValues): ParameterValues =>
+  new Proxy(Object.freeze({ ...values }), {
+    get(target, name): unknown {
+      if (typeof name === 'symbol' || name in target || name === 'toJSON') return Reflect.get(target, name);
+      throw new TypeError(`there is no parameter "${name}": ${nearestText(name, Object.keys(target))}`);
+    },
+  });
+
 /**
  * The definition for these values. It remembers how it was built in a member that a copy does not get, because building the copy
  * again would undo what was changed in it.
@@ -39,7 +47,7 @@ export function builtWith(values: ParameterValues, build: Builder): object {
   if (!isObject(values) || typeof build !== 'function')
     throw new TypeError('write withParameters({ nodes: 3 }, ({ nodes }) => defineSystem({ … }))');
   checkDeclaration(values);
-  const definition = build(strict(Object.freeze({ ...values }), 'the list of parameters'));
+  const definition = build(declaredOnly(values));
   if (!isObject(definition) || !('roles' in definition) || 'extends' in definition)
     throw new TypeError('the function in withParameters() must return what defineSystem() returns');
   const parameterised: Parameterised = { values, build };

@@ -120,12 +120,15 @@ function stuckChild(trace: readonly Observation[]): Reason | undefined {
   return undefined;
 }
 
+/** A repeat can only have put off the timer of its own child. So it explains no other bound, and no wait in which that timer has fired. */
 function repeatedPromise(trace: readonly Observation[]): Reason | undefined {
-  const repeat = trace.findLast((each) => each.type === 'prepared' && each.repeat === true);
-  const [child, late] = [repeat && childOf(repeat), trace.at(-1)];
-  if (repeat === undefined || child === undefined || late === undefined || (childOf(late) ?? child) !== child)
-    return undefined;
-  return reason('composite/promise-repeated', { child }, [repeat.seq]);
+  const late = trace.at(-1);
+  const child = late?.type === 'bound.passed' && late.bound === 'T_abort' ? childOf(late) : undefined;
+  if (child === undefined) return undefined;
+  const own = trace.filter((each) => childOf(each) === child);
+  const repeat = own.findLast((each) => each.type === 'prepared' && each.repeat === true);
+  const hasFired = own.some((each) => each.type === 'timer.fired' && each.timer === 'reservation');
+  return repeat === undefined || hasFired ? undefined : reason('composite/promise-repeated', { child }, [repeat.seq]);
 }
 
 function openPromise(trace: readonly Observation[]): Reason | undefined {

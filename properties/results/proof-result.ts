@@ -38,6 +38,7 @@ export const proofResultSchema = z.object({
     .describe(
       'Transitions that the draft changes and that never come up under these faults. The proof says nothing of them.',
     ),
+  warnings: z.array(z.string()).optional().describe('The faults that may reach those transitions.'),
   unchecked: uncheckedSchema.optional(),
   properties: z.array(provedPropertySchema),
   failures: z.array(failureSummarySchema),

@@ -24,6 +24,8 @@ export function findingsText({ findings, neighbours }: FindingsResult): string {
     'gate and the sagas are documents of their own ([coverage.md](coverage.md)).',
     ...findings.flatMap((finding) => ['', ...section(finding)]),
     '',
+    ...allRepairs(findings),
+    '',
     ...together(neighbours),
   ].join('\n')}\n`;
 }
@@ -96,6 +98,24 @@ function command(draft: string, children: number, options: readonly string[], wi
   return [
     '```sh',
     [`finality verify --draft ${draft} --children ${children}`, ...options, ...liveness].join(' '),
+    '```',
+  ];
+}
+
+/** No schedule shows this defect, because a search lets every party reach the log in the end. */
+const REPAIR_OF_A6 = 'A6_scope=per_party';
+
+function allRepairs(findings: readonly FindingResult[]): readonly string[] {
+  const switches = findings.flatMap(({ repair }) => repair.change).filter((each) => each.includes('='));
+  const draft = ['published', ...new Set(switches), REPAIR_OF_A6].join('+');
+  return [
+    '## All repairs together',
+    '',
+    'Closure needs one more repair (AMB-19). As printed, A6 lets one child lose the log for ever, and that child stays in HOLD. So A6 must hold for',
+    `each party: \`${REPAIR_OF_A6}\`. With that and the repairs above, this command proves closure (T2) for any number of children:`,
+    '',
+    '```sh',
+    `finality prove --draft ${draft}`,
     '```',
   ];
 }

@@ -30,6 +30,7 @@ export function proofText(result: ProofResult, paint: Paint, isVerbose = false):
     ...(unreached.length === 0
       ? []
       : [['Never reached', `these changes of the draft: ${unreached.join(', ')}`] as const]),
+    ...(result.warnings ?? []).map((warning): Fact => ['Warning', warning]),
     ...assumptions.map((text): Fact => ['Assumed', text]),
     ...invariant.map(({ given, states }): Fact => ['Invariant', `${given}: ${states.join(', ')}`]),
     ...listed('Proved', 'proved'),

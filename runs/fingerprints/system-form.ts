@@ -20,8 +20,8 @@ import { inDepth } from './in-depth.ts';
 import { scriptsOf } from './internals.ts';
 import { formOf, shortDigest } from './test-form.ts';
 
-/** The design, names, and a symmetry that the engine tests. */
-const LEFT_OUT = pathsLike('(name|names|charts|pieces)', 'roles.*.(machine|durable|symmetric)');
+/** The design with what follows from it, names, and a symmetry that the engine tests. */
+const LEFT_OUT = pathsLike('(name|names|charts|pieces|unchecked)', 'roles.*.(machine|durable|symmetric)');
 
 type Entry = readonly [name: string, digest: string];
 

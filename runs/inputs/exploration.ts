@@ -46,10 +46,19 @@ export function boundsFrom(options: ExplorationOptions, draft: Draft): Composite
   return bounds;
 }
 
+function boundsNamed(allow: string): Partial<CompositeBounds> {
+  const read = allowedFrom(allow);
+  if (!read.ok) throw new InputError(`--allow ${allow}`, read.problems, EXIT.usage);
+  return read.value;
+}
+
+/** A command calls this before it reads a draft file, which takes seconds. */
+export function refuseUnknownFaults(allow: string | undefined): void {
+  if (allow !== undefined) boundsNamed(allow);
+}
+
 function allowed(options: ExplorationOptions): Partial<CompositeBounds> {
-  const read = allowedFrom(options.allow);
-  if (!read.ok) throw new InputError(`--allow ${options.allow}`, read.problems, EXIT.usage);
-  return Object.assign({}, read.value, ...EARLIER.map((each) => earlier(each, options)));
+  return Object.assign({}, boundsNamed(options.allow), ...EARLIER.map((each) => earlier(each, options)));
 }
 
 function earlier({ row, flag }: (typeof EARLIER)[number], options: object): Partial<CompositeBounds> {

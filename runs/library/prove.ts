@@ -26,7 +26,7 @@ import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.t
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
 import { familyFrom } from '../inputs/drafts/family-draft.ts';
 import { EVERY_KIND_OF_TASK, STRICT_EXAMPLE } from '../inputs/examples.ts';
-import { boundsFrom } from '../inputs/exploration.ts';
+import { boundsFrom, refuseUnknownFaults } from '../inputs/exploration.ts';
 import { isOwnModel, isSaga, isTask } from '../inputs/input-kind.ts';
 import { ownFrom } from '../inputs/own-system.ts';
 import { notice } from '../notices.ts';
@@ -112,6 +112,7 @@ function refuse(what: string, why: string): never {
 function askedOf(asked: Given, options: ProveOptions): Asked {
   const { file, draft, inline } = asked;
   if (isOwnModel(file)) return ofProtocol(asked, options);
+  if (!isSaga(file, draft) && !isTask(file, draft)) refuseUnknownFaults(options.allow);
   const family = familyFrom(draft, inline.definition);
   if (isSaga(file, draft) || (family !== undefined && family !== GATE_FAMILY))
     refuse('a saga', 'its steps are not interchangeable');

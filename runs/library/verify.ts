@@ -23,7 +23,13 @@ import { usageError } from '../input-error.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
-import { boundsFrom, EARLIER, exploredAct, refuseBesideTwoComposites } from '../inputs/exploration.ts';
+import {
+  boundsFrom,
+  EARLIER,
+  exploredAct,
+  refuseBesideTwoComposites,
+  refuseUnknownFaults,
+} from '../inputs/exploration.ts';
 import { isOwnModel, isSaga, isTask } from '../inputs/input-kind.ts';
 import { ownSystemFrom } from '../inputs/own-system.ts';
 import { sagaBoundsOf, sagaSystemFrom, sagaUnder } from '../inputs/saga.ts';
@@ -104,6 +110,8 @@ interface Search {
   readonly plan: unknown;
   readonly test?: TestForm | undefined;
   readonly slices: Slices<Verified>;
+  /** What the reader of the file has found: the mistakes that keep a handler from being checked. */
+  readonly unchecked?: readonly string[] | undefined;
 }
 
 export async function verify(input: Input, options: VerifyOptions = {}): Promise<Verification> {
@@ -112,13 +120,14 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   refuseOverwriting(asked.file, options);
   const chosen = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
   const settings: Settings = { ...VERIFY_DEFAULTS, ...chosen, ...asked };
-  const { plan, test, slices } = search(settings, {
+  const { plan, test, slices, unchecked } = search(settings, {
     mostStates: integerFrom('--max-states', settings.maxStates, 1, 500_000_000),
     mostBytes: integerFrom('--memory', settings.memory, 1, 1_000_000) * 2 ** 20,
   });
   const run = openRun({ ...headerOf('verification', asked.files, plan), test }, options);
   const { value, seconds } = await inSlices(slices, progressText, options);
-  const { result, interrupted, withoutEffect } = value;
+  const { interrupted, withoutEffect } = value;
+  const result: VerificationResult = { ...value.result, ...(unchecked && { unchecked }) };
   notice(`${result.states} states in ${seconds.toFixed(1)} s`);
   if (withoutEffect !== undefined && search === compositeSearch) notice(`note: ${withoutEffect}`);
   /** `check` cannot judge the traces of a protocol, because its properties are in its own file. */
@@ -169,6 +178,7 @@ function searchFor(
 }
 
 function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): Search {
+  refuseUnknownFaults(options.allow);
   const asked = draftFrom(options.draft, options.inline.definition);
   const isOpen = asked.written?.isOpen === true;
   /** Roles multiply the states, and the example has three children. */
@@ -188,11 +198,12 @@ function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): 
   };
   const plan = { draft: draft.name, act, bounds, settings };
   const test = formOfDraft(draft, act);
-  if (draft.open === undefined) return { plan, test, slices: verifying(draft, act, bounds, settings) };
+  const unchecked = draft.written?.unchecked;
+  if (draft.open === undefined) return { plan, test, unchecked, slices: verifying(draft, act, bounds, settings) };
   if (bounds.composites === 2 || options.without !== undefined)
     throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
   const oneKindAtATime = isOpen && options.allow === VERIFY_DEFAULTS.allow;
-  return { plan, test, slices: verifyingOpenDraft(draft, act, bounds, { ...settings, oneKindAtATime }) };
+  return { plan, test, unchecked, slices: verifyingOpenDraft(draft, act, bounds, { ...settings, oneKindAtATime }) };
 }
 
 function taskSearch({ file, draft: name, inline, liveness, closure }: Settings, limits: Limits): Search {
@@ -201,7 +212,12 @@ function taskSearch({ file, draft: name, inline, liveness, closure }: Settings, 
   const delegation = delegationFrom(file, inline.document);
   const { draft } = delegationSystemFrom(name, [delegation], inline.definition);
   const slices = verifyingDelegation(draft, delegation, DELEGATION_BOUNDS, settings);
-  return { plan: { draft: draft.name, delegation, settings }, test: formOfDraft(draft, delegation), slices };
+  return {
+    plan: { draft: draft.name, delegation, settings },
+    test: formOfDraft(draft, delegation),
+    unchecked: draft.written?.unchecked,
+    slices,
+  };
 }
 
 function sagaSearch(options: Settings, limits: Limits): Search {
@@ -212,6 +228,7 @@ function sagaSearch(options: Settings, limits: Limits): Search {
   return {
     plan: { draft: draft.name, plan, bounds, settings },
     test: formOfDraft(draft, plan),
+    unchecked: draft.written?.unchecked,
     slices: verifyingSaga(draft, plan, bounds, settings),
   };
 }
@@ -250,6 +267,7 @@ function protocolSearch(
   return {
     plan: { draft: system.name, settings },
     test: formOfSystem(system),
+    unchecked: system.sent.protocol.unchecked,
     slices: verifyingProtocol(system, settings),
   };
 }

@@ -51,11 +51,12 @@ export function* verifyingAssembly(verifiable: Verifiable, limits: Limits & Part
   const fallen = interrupted ? [] : explored.violated.map(({ id }) => id);
   const ways = yield* shortestWays(searched, safety, fallen, options);
   const ends = new Map<Property, Closure>();
+  const mostGraphStates = Math.min(closure.mostStates, options.mostStates);
   for (const property of interrupted ? [] : verifiable.ends)
-    ends.set(property, yield* closing(closure.settings, property, closure.mostStates, verifiable.fairness));
+    ends.set(property, yield* closing(closure.settings, property, mostGraphStates, verifiable.fairness));
   const { alone } = verifiable;
   if (alone !== undefined && !interrupted && !fallen.includes(alone.property.id)) {
-    const end = yield* closing(alone.settings, alone.property, closure.mostStates, { ...FAIR, isAlone: true });
+    const end = yield* closing(alone.settings, alone.property, mostGraphStates, { ...FAIR, isAlone: true });
     if (end.verdict === 'violated' || end.verdict === 'not judged') ends.set(alone.property, end);
   }
   /** A search looks at steps, so it does not see a property that the initial states violate. */

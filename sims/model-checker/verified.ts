@@ -3,7 +3,7 @@
 import { actDigest } from '../../model/composite/digest.ts';
 import type { Property } from '../../properties/property.ts';
 import type { FailureSummary, VerificationResult } from '../../properties/results/result.ts';
-import { scheduleOf, seenIn } from '../../properties/sentences.ts';
+import { scheduleWithOutcomes, seenIn } from '../../properties/sentences.ts';
 import type { Failure } from '../run/failure.ts';
 import { type NamedDraft, traceLines } from '../run/trace-lines.ts';
 import type { Way } from './counterexample.ts';
@@ -73,7 +73,7 @@ export function failureOf(
       draft: draft.name,
       scenario: 'every schedule within the bounds',
       seen: seen.length > 0 ? seen : seenIn(property, cut),
-      schedule: scheduleOf(cut),
+      schedule: scheduleWithOutcomes(cut),
       steps: way.length,
       replay: `finality check .finality/failures/${name}.trace.ndjson`,
       run: null,
@@ -87,4 +87,4 @@ export function failureOf(
 
 /** The registry steps of a path in words, up to the end of the violation. */
 export const told = ({ trace, at }: Way): readonly string[] =>
-  scheduleOf(trace.slice(0, at + 1)).map(({ text }) => text);
+  scheduleWithOutcomes(trace.slice(0, at + 1)).map(({ text }) => text);

@@ -119,7 +119,7 @@ function rankChecker(
   return (index, edges) => {
     const isOpen = moves.problem.goal?.holds(...moves.remembered(views[index] as View)) !== true;
     demand(isOpen || started[index] === true, 'the goal holds before the start');
-    for (const owesStart of started[index] ? [false] : [false, true]) {
+    for (const owesStart of moves.awaitsStart(views[index] as View) ? [false, true] : [false]) {
       const { ranks, helpful } = owesStart ? unstarted : always;
       const rank = ranks[index] as number;
       const calm = edges.filter(({ move, to }) => move.isCalm && !(owesStart && started[to]));

@@ -246,6 +246,14 @@ export class Moves {
     return this.problem.goal?.isStarted?.(...this.remembered(view)) ?? true;
   }
 
+  /**
+   * The view is one by which a run that never starts is followed. Every act has a required child that prepares, and in such a run that
+   * child never promises. So the views of other children need no rank for it.
+   */
+  awaitsStart(view: View): boolean {
+    return !this.isStarted(view) && this.groupOf(view.local) === 'preparing';
+  }
+
   /** A search leaves out a crash that a built-in machine ignores, since nothing follows from it. But monitors see it. */
   private unfeltCrashes(at: At): readonly Step[] {
     const { reactions } = this;

@@ -24,6 +24,10 @@ export interface Provable extends Pick<ProofResult, 'subject' | 'assumptions'> {
   readonly crossCheck: CrossCheck;
   /** The transitions that the draft changes, and that none of these tables has been asked for. */
   readonly unreached?: (tables: readonly Tables[]) => readonly string[];
+  /** The faults that may reach those. */
+  readonly warnings?: (tables: readonly Tables[]) => readonly string[];
+  /** The mistakes that keep a handler from being checked. */
+  readonly unchecked?: readonly string[] | undefined;
 }
 
 export interface Proved {
@@ -76,6 +80,8 @@ export function* proving(provable: Provable, mostViews: number, runs = 0): Slice
     return LEFT;
   }
 
+  const unreached = attempt.tables.length === 0 ? [] : (provable.unreached?.(attempt.tables) ?? []);
+  const warnings = unreached.length === 0 ? [] : (provable.warnings?.(attempt.tables) ?? []);
   return {
     result: {
       draft: system.name,
@@ -86,7 +92,9 @@ export function* proving(provable: Provable, mostViews: number, runs = 0): Slice
         .sort()
         .map((given) => ({ given, states: [...(attempt.summary.get(given) ?? [])].sort() })),
       seededRuns: inRuns.runs,
-      unreached: attempt.tables.length === 0 ? [] : (provable.unreached?.(attempt.tables) ?? []),
+      unreached,
+      ...(warnings.length > 0 && { warnings }),
+      ...(provable.unchecked && { unchecked: provable.unchecked }),
       properties: [
         ...system.properties.map((each) => {
           const verdict = judged(each);

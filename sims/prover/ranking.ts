@@ -34,7 +34,11 @@ export function rankingsOf(moves: Moves, fixpoint: Fixpoint, goal: Claim): Ranki
   }
 
   function ranking(owesStart: boolean): Ranking | Obstacle {
-    const components = componentsOf(fixpoint.views.length, next, (index) => !(owesStart && isStarted(index)));
+    const components = componentsOf(
+      fixpoint.views.length,
+      next,
+      (index) => !owesStart || moves.awaitsStart(viewAt(index)),
+    );
     const ranks = new Int32Array(fixpoint.views.length).fill(-1);
     const helpful = new Map<number, string>();
     for (const [rank, component] of components.entries()) {

@@ -16,7 +16,7 @@ async function verdictOf(source: string): Promise<number> {
   return definition === undefined ? 65 : codeOf(verify(definition));
 }
 
-/** A handler whose name is like no other cannot be told from a spare one, which is allowed. */
+/** A handler whose name is like no other cannot be told from a spare one, which is not refused. */
 async function isSilentlyGreen(source: string): Promise<boolean> {
   const notices: unknown[] = [];
   const hear = (text: unknown) => notices.push(text);
@@ -25,9 +25,9 @@ async function isSilentlyGreen(source: string): Promise<boolean> {
   return verdict === 0 && !/warning: .* nothing can trigger the handler/.test(notices.join('\n'));
 }
 
-test('a protocol with a spare handler passes, with a warning', async () => {
+test('a protocol with a spare handler is inconclusive under verify, and passes sim with a warning', async () => {
   const spare = protocol.replace('prepared: {},', "prepared: { on: { AUDIT: 'aborted' } },");
-  expect(await verdictOf(spare)).toBe(0);
+  expect(await verdictOf(spare)).toBe(2);
   expect(await codeOf(simulate(exportOf(spare) ?? {}, { runs: 300 }))).toBe(0);
   expect([await isSilentlyGreen(protocol), await isSilentlyGreen(spare)]).toEqual([true, false]);
 });

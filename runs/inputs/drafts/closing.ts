@@ -8,8 +8,9 @@ import { OMIT } from '../../../model/machine/omissions.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
 import { type ClosedProtocol, closedProtocol } from '../../../model/protocol/closed-protocol.ts';
 import type { ProtocolDefinition } from '../../../model/protocol/definition.ts';
-import { type DeadHandler, deadHandlersIn } from '../../../model/protocol/names.ts';
+import { deadHandlersIn } from '../../../model/protocol/names.ts';
 import { EACH_PIECE, type Incomplete, withoutEachPiece } from '../../../model/protocol/pieces.ts';
+import { whenWarnings } from '../../../model/protocol/when-reads.ts';
 import { isSystem } from '../../../model/system/system-model.ts';
 import { type ClosedDraft, closedDraft, type DraftContext, type OpenDraft } from './composite-draft.ts';
 
@@ -26,7 +27,7 @@ export interface DraftText {
 export type DraftAnswer =
   | {
       readonly protocol: ClosedProtocol;
-      readonly dead: readonly DeadHandler[];
+      readonly warnings: readonly string[];
       readonly incomplete?: readonly Incomplete[];
     }
   | ClosedForActs
@@ -57,8 +58,9 @@ function protocolOf(definition: unknown, { more, say }: Context): DraftAnswer {
   const closed = closedProtocol(definition, isEachAsked ? undefined : omitted);
   if (!closed.ok) return closed;
   const protocol = closed.value;
-  const dead = deadHandlersIn(definition as ProtocolDefinition);
-  return { protocol, dead, ...(isEachAsked && { incomplete: withoutEachPiece(definition, protocol) }) };
+  const written = definition as ProtocolDefinition;
+  const warnings = [...deadHandlersIn(written).map(({ text }) => text), ...whenWarnings(written)];
+  return { protocol, warnings, ...(isEachAsked && { incomplete: withoutEachPiece(definition, protocol) }) };
 }
 
 /** `text`: that of the file, in which the line of an unknown name is looked for. */

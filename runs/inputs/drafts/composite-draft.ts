@@ -1,4 +1,5 @@
 /** What the definition of a composite's draft comes to: tables for the tuned engines, functions for the open one, or both. */
+
 import type { Duration } from '../../../model/composite/draft.ts';
 import {
   type Added,
@@ -15,6 +16,7 @@ import { type ClosedCharts, closeCharts } from '../../../model/composite/own-mac
 import { isSlipOfTag } from '../../../model/composite/own-outputs.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
+import { refuseUnknownMark } from '../../../model/machine/unreachable.ts';
 import { TIMERS } from '../../../model/names.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { PROPERTY_IDS } from '../../../properties/property.ts';
@@ -63,12 +65,15 @@ export function closedDraft(
     faults,
     ordered,
     within,
+    unreachable,
     ...definition
   } = read.value;
   const without = draftOf(definition, {}, path, more);
   if (!without.ok) return without;
   const { rules } = without.value;
   const { charts, notes } = ownCharts(changes, rules, say);
+  const machines = Object.entries({ ...charts, ...roles }).map(([name, { machine }]) => [name, machine] as const);
+  refuseUnknownMark(unreachable, machines);
   const isAddressing = CHARTS.some(
     (name) => charts[name] !== undefined && addresses(charts[name], BUILT[kindOfChart(name)](rules)),
   );
@@ -88,18 +93,21 @@ export function closedDraft(
   if (isOpen && digest === undefined) return { isOpenDraft: true };
   const open = { charts, roles, properties, network, faults, within, ...(ordered && { ordered }) } as OpenPart;
   const folds = foldsOfDefinition(definition);
-  const surroundings = { rules, folds, say, readsTag: (tag: string) => isOpen && !isSlipOfTag(tag) };
+  const surroundings = { rules, folds, unreachable, say, readsTag: (tag: string) => isOpen && !isSlipOfTag(tag) };
   const isTuned = !hasRoles && within === undefined;
   const closed: ClosedCharts = isTuned
     ? closeCharts(charts, surroundings)
     : { machines: {}, ...checkedNames(open, surroundings, Object.keys(definition.timers ?? {})) };
   const timers = durationsOf(closed.timers, definition.timers ?? {});
+  const { unchecked = [] } = closed;
   const added: Added = {
     ...(Object.keys(timers).length > 0 && { timers }),
     ...(folds.length > 0 && { folds }),
     ...(closed.starts !== undefined && { starts: closed.starts }),
     ...(isOpen && digest !== undefined && { digest: digest() }),
     ...(!isTuned && { isOpen: true }),
+    ...(unreachable !== undefined && { unreachable }),
+    ...(unchecked.length > 0 && { unchecked }),
   };
   const answer = { definition, machines: closed.machines, added, notes: [...notes, ...closed.notes] };
   if (!isOpen && !keepsCharts) return answer;

@@ -170,7 +170,7 @@ function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'byt
       'a protocol has no switches and no mutations, and no parameters',
       `leave it out, or use +${OMIT}…; --children sets the number of participants`,
     );
-  for (const { text } of answer.value.dead) notice(`warning: ${file}: ${text}`);
+  for (const text of answer.value.warnings) notice(`warning: ${file}: ${text}`);
   return parsed({ name: [file, ...more].join('+'), ...answer.value });
 }
 

@@ -40,6 +40,7 @@ export function provableGate(draft: DelegationDraft, tasks: readonly Delegation[
     })),
     unclaimed: () => null,
     own: [],
+    unchecked: draft.written?.unchecked,
     summarize,
     searches: searches.map((search) => [search]),
     crossCheck: crossCheckOf(simulated, plans, (run) => replayableFailure(simulated, run)),

@@ -97,6 +97,7 @@ export function provableProtocol(system: ProtocolSystem): Provable {
     settings: [{ name: SETTING, problems: [problemOf(protocol)] }],
     unclaimed: () => null,
     own: [],
+    unchecked: protocol.unchecked,
     summarize,
     searches: sizes.map((participants) => [searchWith(system, participants)]),
     crossCheck: crossCheckOf(system, plans, (run) => replayableFailure(system, run)),

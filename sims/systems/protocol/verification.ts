@@ -8,6 +8,7 @@ import { type Verifiable, verifyingAssembly } from '../../model-checker/verifica
 import type { Verified } from '../../model-checker/verified.ts';
 import { participantName, protocolAssembly } from './assembly.ts';
 import type { ProtocolSystem } from './system.ts';
+import { unreachedWarnings } from './unreached.ts';
 
 export interface ProtocolVerificationOptions extends Pick<SearchOptions, 'symmetry' | 'mostStates' | 'mostBytes'> {
   readonly participants: number;
@@ -45,5 +46,7 @@ export function* verifyingProtocol(
   /** A trace alone does not say what the properties of its protocol are, so the exploration itself is what repeats it. */
   const replay = `finality verify ${draftWord(system.name)}${participants === protocol.participants ? '' : ` --children ${participants}`}`;
   const failures = result.failures.map((summary) => ({ ...summary, replay }));
-  return { ...verified, result: { ...result, failures } };
+  const isPass = result.bounded === null && failures.length === 0 && protocol.unchecked === undefined;
+  const warnings = isPass ? unreachedWarnings(protocol, result.coverage) : [];
+  return { ...verified, result: { ...result, failures, ...(warnings.length > 0 && { warnings }) } };
 }

@@ -203,7 +203,7 @@ describe('a name that leads nowhere', () => {
     expect(read).toThrow(message);
   });
 
-  test('gets a warning if its event comes, but never in that state', () => {
+  test('gets a warning, and is not checked, if its timer never runs in that state', () => {
     const notes: string[] = [];
     const machines: GateDraftDefinition['machines'] = {
       delegator: ({ redraw }) =>
@@ -211,8 +211,9 @@ describe('a name that leads nowhere', () => {
     };
     const hear = (text: unknown) => notes.push(String(text));
     NOTICES.subscribe(hear);
-    gateWith(machines);
+    const { written } = gateWith(machines);
     NOTICES.unsubscribe(hear);
+    expect(written?.unchecked).toEqual([expect.stringContaining('in task.unsent, where that timer never runs')]);
     expect(notes).toEqual([expect.stringContaining('nothing can trigger a handler of "TIMER.retry" in task.unsent')]);
   });
 });

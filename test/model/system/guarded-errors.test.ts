@@ -56,6 +56,7 @@ const isTransient = ({ status }: { readonly status: number }) => status === 503;
 
 test.each<[string, (given: Failed) => boolean]>([
   ['asks for its class', ({ event }) => event.error instanceof Error],
+  ['asks for the type of a field', ({ event }) => typeof event.error.status === 'number'],
   ['calls a function', ({ event }) => isTransient(event.error)],
   ['has a literal, but never holds for it', ({ event }) => event.error.message === 'busy' && isTransient(event.error)],
 ])('a guard that %s is refused', (_, guard) => {

@@ -31,6 +31,8 @@ const ROWS: readonly [code: string | undefined, property: string, ...bodies: Obs
   ['promise-repeated', 'TB', { type: 'prepared', repeat: true }, LATE],
   ['promise-left-open', 'T2', LATE],
   [undefined, 'I2', DROPPED],
+  [undefined, 'TB', { type: 'prepared', repeat: true }, { ...LATE, bound: 'T_collect' }],
+  [undefined, 'TB', { type: 'prepared', repeat: true }, FIRED, LATE],
   [undefined, 'TB', FIRED, EMPTY, { type: 'log.invoked', operation: 'cas', value: 'ABORT' }, LATE],
 ];
 

@@ -47,7 +47,7 @@ test('--set is refused for what has no parameters', async () => {
 
 test('a file that reads a parameter which it has not declared is refused', () => {
   const misspelt = () => withParameters({ managers: 2 }, (values) => twoPhase(Object(values).manager));
-  expect(misspelt).toThrow(/no field "manager".*"managers"/);
+  expect(misspelt).toThrow(/no parameter "manager".*"managers"/);
 });
 
 test('the example holds, and its variant elects two leaders', async () => {

@@ -92,3 +92,15 @@ it('docs/generated/findings.md has every defect, with as many steps as its searc
     expect(row, draft).toMatch(/\| passed \|$/);
   }
 });
+
+it.each([
+  ['AMB-03', 'POSTS'],
+  ['AMB-14', 'the log holds COMMIT from now on'],
+  ['AMB-21', 'POSTS'],
+])('each counterexample of %s in docs/generated/findings.md shows the step that breaks its rule', (ambiguity, step) => {
+  const page = readFileSync(new URL('../../../docs/generated/findings.md', import.meta.url), 'utf8');
+  const section = page.split('\n## ').find((each) => each.startsWith(ambiguity)) ?? '';
+  const schedules = section.match(/```text\n[^`]+```/g) ?? [];
+  expect(schedules.length).toBeGreaterThan(0);
+  for (const schedule of schedules) expect(schedule).toContain(step);
+});

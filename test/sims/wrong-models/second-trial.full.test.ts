@@ -12,8 +12,14 @@ const idOf = (name: string) => name.slice(0, name.indexOf('-'));
 
 /** These still pass. Each rests on a rule or a limit that the manual states. */
 const OUT_OF_REACH = [
-  ...['01', '03', '04', '05', '06', '07', '08', '12', '15', '16'].map((number) => `drafts/${number}`),
-  ...['08', '15', '16', '19', '20'].map((number) => `systems/${number}`),
+  ...['08', '12', '15'].map((number) => `drafts/${number}`),
+  ...['08', '15', '20'].map((number) => `systems/${number}`),
+];
+
+/** No violation of these is found, but the report names their mistake. `ordinary-mistakes.slow.test.ts` and `crash-warnings.test.ts` have them. */
+const NAMED = [
+  ...['01', '03', '04', '05', '06', '07', '16'].map((number) => `drafts/${number}`),
+  ...['16', '19'].map((number) => `systems/${number}`),
 ];
 
 /** These edit a branch that the rules of the reference never take, so they are right. */
@@ -38,7 +44,7 @@ async function verdictOn(name: string) {
   return properties.find((each) => each.property === property)?.verdict;
 }
 
-const inReach = Object.keys(LABELS).filter((name) => ![...OUT_OF_REACH, ...MISLABELLED].includes(idOf(name)));
+const inReach = Object.keys(LABELS).filter((name) => ![...OUT_OF_REACH, ...NAMED, ...MISLABELLED].includes(idOf(name)));
 
 test.each(inReach.filter((name) => !(idOf(name) in REFUSED)))('%s does not pass', async (name) => {
   expect(await verdictOn(name)).toBe(name.startsWith('drafts') ? 'not proved' : 'violated');

@@ -82,6 +82,10 @@ export function allowedText(bounds: Partial<CompositeBounds>): string {
   return items.join() || NOTHING;
 }
 
+/** The faults that these bounds allow at least once. */
+export const allowedNames = (bounds: CompositeBounds): readonly string[] =>
+  EXPLORED.filter(({ bound: { limits } }) => bounds[limits] !== CALM[limits]).map(({ name }) => name);
+
 const namesOf = (): string => EXPLORED.map(({ name }) => name).join(', ');
 
 export function formOf({ name, bound: { kind } }: Row): string {

@@ -35,9 +35,9 @@ export function smaller(act: Act, preparing: number): Act {
 }
 
 /** Ends with the first scene that does not close. */
-export function closingSmall(draft: Draft, act: Act): Slices<Closure> {
+export function closingSmall(draft: Draft, act: Act, mostStates = MOST_STATES): Slices<Closure> {
   const scenes = SCENES.map(({ children, bounds }) =>
     searchableComposite(draft, smaller(act, children), { ...CALM, ...bounds }),
   );
-  return closing(scenes, property('T2'), MOST_STATES);
+  return closing(scenes, property('T2'), Math.min(mostStates, MOST_STATES));
 }

@@ -4,8 +4,9 @@
  * schedules.
  */
 
-import { startOf, withoutEffect } from '../../../../model/composite/changed-transitions.ts';
+import { startOf, type Tables, withoutEffect } from '../../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
+import { faultHints, unreachedChanges } from '../../../../model/composite/unreached-changes.ts';
 import { judgementFor, type PropertyId } from '../../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../../properties/registry.ts';
 import type { VerificationResult } from '../../../../properties/results/result.ts';
@@ -23,6 +24,7 @@ import { failuresOfClosure, searchResult, shortestWays } from '../../../model-ch
 import { failureOf, type Verified } from '../../../model-checker/verified.ts';
 import { isLeftOut, isRequired } from '../required.ts';
 import { CompositeSystem } from '../system.ts';
+import { allowedNames } from './allowances.ts';
 import { type CompositeBounds, namedBounds } from './bounds.ts';
 import { type Estimate, tooLarge } from './estimate.ts';
 import { BY_STEP } from './observer.ts';
@@ -80,6 +82,9 @@ export function* verifying(
     if (known.has(id) || (id === 'T2' && options.closure.kind === 'left out')) continue;
     found.push(sampledFailure(judgedDraft, system, act, run));
   }
+  const tables = [rows.reactions, ...(closed?.tables ?? [])];
+  const isPass = explored.ended === 'complete' && found.length === 0;
+  const warnings = isPass && draft.written !== undefined ? unreachedWarnings(draft, tables, bounds) : [];
   const result: VerificationResult = {
     draft: draft.name,
     composite: act.compositeId,
@@ -99,13 +104,21 @@ export function* verifying(
     closure: closureWords(closed, options.closure.kind === 'small' ? SMALL_SCENES : 'within the same bounds'),
     coverage: coverageOf(rows.reactions, explored.took),
     failures: found.map(({ summary }) => summary),
+    ...(warnings.length > 0 && { warnings }),
   };
   return {
     result,
     traces: found.map(({ trace }) => trace),
     interrupted: explored.ended === 'interrupted' || inRuns.interrupted,
-    withoutEffect: withoutEffect(draft, startOf(draft), [rows.reactions, ...(closed?.tables ?? [])]),
+    withoutEffect: withoutEffect(draft, startOf(draft), [...tables, system.compiled]),
   };
+}
+
+function unreachedWarnings(draft: Draft, tables: readonly Tables[], bounds: CompositeBounds): readonly string[] {
+  const unreached = unreachedChanges(draft, tables);
+  if (unreached.length === 0) return [];
+  const warning = `the search never reached these changes of the draft: ${unreached.join(', ')}`;
+  return [warning, ...faultHints(draft, tables, allowedNames(bounds))];
 }
 
 function doesNotFit({ states, bytes }: Estimate, { mostBytes }: VerificationOptions): string {
@@ -120,12 +133,14 @@ function* closureOf(
   draft: Draft,
   act: Act,
   bounds: CompositeBounds,
-  { closure, mostGraphStates }: VerificationOptions,
+  { closure, mostGraphStates, mostStates }: VerificationOptions,
   { ended }: Explored,
 ): Slices<Closure | undefined> {
   if (closure.kind === 'left out' || ended === 'interrupted') return undefined;
-  if (closure.kind === 'small') return isRequired(property('T2'), draft) ? yield* closingSmall(draft, act) : undefined;
-  return yield* closing([searchableComposite(draft, act, bounds)], property('T2'), mostGraphStates, closure.fairness);
+  if (closure.kind === 'small')
+    return isRequired(property('T2'), draft) ? yield* closingSmall(draft, act, mostStates) : undefined;
+  const limit = Math.min(mostGraphStates, mostStates);
+  return yield* closing([searchableComposite(draft, act, bounds)], property('T2'), limit, closure.fairness);
 }
 
 /** The shortest schedule in registry steps, or the known one if the second search ends early. */

@@ -1,7 +1,8 @@
 /** What is proved of a draft of composites, for any number of children. */
+
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { parseJoinRule } from '../../../../model/composite/join-rule.ts';
-import { unreachedChanges } from '../../../../model/composite/unreached-changes.ts';
+import { faultHints, unreachedChanges } from '../../../../model/composite/unreached-changes.ts';
 import {
   GHOST,
   type GhostWhole,
@@ -19,6 +20,7 @@ import { crossCheckOf } from '../../../prover/cross-check.ts';
 import type { Claim, Problem } from '../../../prover/problem.ts';
 import type { Provable } from '../../../prover/proving.ts';
 import { statePaths } from '../../../prover/view-words.ts';
+import { allowedNames } from '../model-checked/allowances.ts';
 import { compositeAssembly } from '../model-checked/assembly.ts';
 import type { CompositeBounds } from '../model-checked/bounds.ts';
 import { plainAct } from '../model-checked/scene.ts';
@@ -131,5 +133,7 @@ export function provableComposite(draft: Draft, like: Act, faults: readonly Comp
     searches: searchesFor(draft, act, faults),
     crossCheck: crossCheckOf(simulated, plans, (run) => sampledFailure(system, simulated, simulatedAct, run)),
     unreached: (tables) => unreachedChanges(draft, tables),
+    warnings: (tables) => faultHints(draft, tables, faults.flatMap(allowedNames)),
+    unchecked: draft.written?.unchecked,
   };
 }
