@@ -132,7 +132,7 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
   const symmetric = Object.entries(roles)
     .filter(([, { symmetric, count = 1 }]) => symmetric === true && count > 1 && !keepsOrder)
     .map(([role, definition]) => idsOf(role, definition).map((id) => ({ parties: [id] })));
-  const idleHandlers = () => handlers.flatMap((each) => idleHandlersOf(each, unreachable));
+  const idleHandlers = () => (isMutant ? [] : handlers).flatMap((each) => idleHandlersOf(each, unreachable));
   return { sightings, idleHandlers, parties, happenings, faults, symmetric };
 }
 
