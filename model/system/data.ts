@@ -28,6 +28,54 @@ export function dataText(value: unknown, keepsOrder = false): string {
   return `{${text}}`;
 }
 
+/** What is nested more deeply may be a cycle. */
+const MAX_COMPARED_DEPTH = 32;
+
+/**
+ * True only if the two are the same object, or equal data apart from the order of Sets, Maps and keys. It builds no text, and so is
+ * much faster than comparing those. It may be false for equal data, such as Sets of objects.
+ */
+export function isSameData(first: unknown, second: unknown, depth = 0): boolean {
+  if (first === second) return true;
+  if (typeof first !== 'object' || typeof second !== 'object' || first === null || second === null) return false;
+  const prototype = Object.getPrototypeOf(first);
+  if (prototype !== Object.getPrototypeOf(second) || depth > MAX_COMPARED_DEPTH) return false;
+  if (prototype === Object.prototype) return haveSameFields(first, second, depth + 1);
+  if (Array.isArray(first)) return haveSameItems(first, second as unknown[], depth + 1);
+  if (first instanceof Set) return haveSameMembers(first, second as Set<unknown>);
+  return first instanceof Map && haveSameEntries(first, second as Map<unknown, unknown>, depth + 1);
+}
+
+function haveSameFields(first: object, second: object, depth: number): boolean {
+  const keys = Object.keys(first);
+  if (keys.length !== Object.keys(second).length) return false;
+  for (const key of keys)
+    if (!Object.hasOwn(second, key) || !isSameData(Object(first)[key], Object(second)[key], depth)) return false;
+  return true;
+}
+
+function haveSameItems(first: readonly unknown[], second: readonly unknown[], depth: number): boolean {
+  if (first.length !== second.length) return false;
+  for (let index = 0; index < first.length; index++) if (!isSameData(first[index], second[index], depth)) return false;
+  return true;
+}
+
+function haveSameMembers(first: ReadonlySet<unknown>, second: ReadonlySet<unknown>): boolean {
+  if (first.size !== second.size) return false;
+  for (const member of first) if (!second.has(member)) return false;
+  return true;
+}
+
+function haveSameEntries(
+  first: ReadonlyMap<unknown, unknown>,
+  second: ReadonlyMap<unknown, unknown>,
+  depth: number,
+): boolean {
+  if (first.size !== second.size) return false;
+  for (const [key, value] of first) if (!second.has(key) || !isSameData(value, second.get(key), depth)) return false;
+  return true;
+}
+
 type Labels = readonly (readonly [key: string, label: string])[];
 
 /** Most objects have the keys of the one before. */

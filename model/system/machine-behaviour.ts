@@ -1,54 +1,48 @@
 /** An XState machine as the behaviour of one party. */
-
 import type { AnyMachineSnapshot } from 'xstate';
 import { AFTER, type MachineParty, outputsOf, skippedAction } from './action-outputs.ts';
 import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from './chart.ts';
 import { ConstantObjects } from './constant-objects.ts';
 import { dataText, eventText, otherOrders, renamed, reorderedFields } from './data.ts';
 import { endedBy, refuseGuardOnUnlistedError } from './invocations.ts';
+import {
+  type Context,
+  IDLE,
+  moreOf,
+  type Running,
+  type State,
+  type Timer,
+  UNSTARTED,
+  withContext,
+} from './machine-state.ts';
 import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from './model.ts';
 import { hasObjects, withObjectsOf } from './object-identity.ts';
 import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-machine.ts';
 import { ReactionChecks, reactionText } from './reaction-checks.ts';
 import { assignedBy } from './short-cut.ts';
 import { countOfObjectReads, strict, viewOf } from './state-view.ts';
+import { isSameResult, type StepResult } from './step-results.ts';
 import { prefixesOf } from './torn-steps.ts';
 
-type Timer = Extract<PartyOutput, { type: 'arm' }>;
-
-interface Running {
-  /** The timers that its active states have started with `after`. */
-  readonly timers: readonly Timer[];
-  /** The actors whose promises have not ended. */
-  readonly invoked: readonly string[];
-  /** Its entry actions are still to come, so that a crash can fall between them. */
-  readonly isUnstarted?: true;
-}
-
-interface State extends Running {
-  readonly snapshot: AnyMachineSnapshot;
-  /** Its context without the guard against unknown fields. */
-  readonly fields: object;
-  /** The key, and its parts before and after the context. */
-  readonly key: string;
-  readonly value: string;
-  readonly more: string;
-  /** In how many other orders its context is tried. */
+/** An event as a machine gets it, and the same with its data in other orders. */
+interface GivenEvent {
+  readonly strict: PartyEvent;
   readonly orders: number;
-  reordered?: readonly StateView['context'][];
-  /** Its context as the machine has made it on one way to this state, if that has objects. */
-  originals: object | undefined;
-  /** That way had the originals all along, and not the copies of the state before. */
-  hasTrueOriginals?: true;
+  readonly reordered: PartyEvent[];
 }
 
 /** Another way to compute a reaction. A number: with the data of the event in that other order. */
 type Variant = 'by XState' | 'with originals' | number;
 
+function eventIn(variant: Variant | undefined, from: State, event: PartyEvent, given: GivenEvent): PartyEvent {
+  if (variant === undefined || variant === 'by XState') return given.strict;
+  if (variant === 'with originals') return strict(withObjectsOf(from.originals ?? {}, event), event.type);
+  given.reordered[variant] ??= Object.freeze(reorderedFields(event, variant));
+  return given.reordered[variant];
+}
+
 /** In so many states of a party, each key of an object is tried in each place. Later only three are. */
 const THOROUGH_STATES = 500;
-const IDLE: Running = { timers: [], invoked: [] };
-const UNSTARTED: Running = { ...IDLE, isUnstarted: true };
 const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: 'xstate.init' } };
 
 export class MachineBehaviour implements Behaviour<State> {
@@ -57,7 +51,7 @@ export class MachineBehaviour implements Behaviour<State> {
   private readonly checks: ReactionChecks;
   private readonly constants: ConstantObjects;
   private readonly known = new Map<string, State>();
-  private readonly events = new WeakMap<PartyEvent, { readonly given: PartyEvent; readonly orders: number }>();
+  private readonly events = new WeakMap<PartyEvent, GivenEvent>();
   private first: Reaction<State> | undefined;
   private started: State | undefined;
   /** The reaction that is being computed has begun with the originals. */
@@ -85,46 +79,28 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   react(state: State, event: PartyEvent): Reaction<State> | undefined {
-    let known = this.events.get(event);
-    if (known === undefined) {
-      known = { given: strict(event, event.type), orders: this.ordersOf(event) };
-      this.events.set(event, known);
-    }
-    const eventIn = (variant: Variant | undefined, from: State): PartyEvent => {
-      if (variant === undefined || variant === 'by XState') return known.given;
-      const changed =
-        variant === 'with originals' ? withObjectsOf(from.fields, event) : reorderedFields(event, variant);
-      return strict(changed, event.type);
-    };
+    const given = this.givenOf(event);
     /** No order can matter to a step whose own code has read only numbers and texts. */
-    let maySeeOrder = state.isUnstarted === true || this.hasOrderedFields(state.fields);
-    const compute = (from: State, variant?: Variant): Reaction<State> | undefined => {
-      const given = eventIn(variant, from);
+    let maySeeOrder = state.isUnstarted || this.hasOrderedFields(state.fields);
+    let first: { readonly result: StepResult; readonly reaction: Reaction<State> | undefined } | undefined;
+    const compute = (context?: Context, variant?: Variant): Reaction<State> | undefined => {
+      const needsXState = variant === 'by XState' || (first?.result !== undefined && !('assigned' in first.result));
       const readsBefore = countOfObjectReads();
-      const mayCutShort = variant !== 'by XState' && from.isUnstarted !== true;
-      const assigned = mayCutShort ? assignedBy(from.snapshot, given, this.played.reached) : undefined;
+      const result = this.resultOf(state, context, eventIn(variant, state, event, given), needsXState);
       maySeeOrder ||= countOfObjectReads() > readsBefore;
-      if (assigned === null) return undefined;
-      if (assigned !== undefined) {
-        const context = { ...from.fields, ...assigned };
-        const next = this.known.get(`${from.value} ${dataText(context, this.party.keepsOrder)}${from.more}`);
-        const isEnough = next !== undefined && !this.followsOriginals;
-        return { state: isEnough ? next : this.stateOf({ ...from.snapshot, context }, from), outputs: [] };
-      }
-      if (from.isUnstarted)
-        return event.type === BEGINS.event.type ? this.stepped(from, event, IDLE, this.played.begin()) : undefined;
-      const step = this.taken(from, given);
-      maySeeOrder ||= countOfObjectReads() > readsBefore;
-      const ended = endedBy(event);
-      const running = ended === undefined ? from : { ...from, invoked: from.invoked.filter((each) => each !== ended) };
-      return step && this.stepped(from, event, running, step);
+      /** With the originals, the next state has to take note of its own. */
+      const mayReuse = !this.party.keepsOrder && variant !== 'with originals';
+      if (first !== undefined && mayReuse && isSameResult(first.result, result)) return first.reaction;
+      const reaction = result && this.reactionTo(withContext(state, context), event, result);
+      first ??= { result, reaction };
+      return reaction;
     };
-    return this.checked(state, event, compute, known.orders, () => maySeeOrder);
+    return this.checked(state, event, compute, given.orders, () => maySeeOrder);
   }
 
   /** A transition takes a message, unless it leaves that to `enqueueActions`, which then changes and sends nothing. */
   defers(state: State, event: PartyEvent): boolean {
-    if (state.isUnstarted || !this.party.waits) return state.isUnstarted === true;
+    if (state.isUnstarted || !this.party.waits) return state.isUnstarted;
     const { machine } = this.played;
     const reaction = this.react(state, event);
     if (state.snapshot.status !== 'active') return false;
@@ -148,8 +124,9 @@ export class MachineBehaviour implements Behaviour<State> {
   /** A machine that has lost its state starts anew, with what is left of its context. Then it gets RESTART. */
   restart(state: State): Reaction<State> {
     const { played } = this;
-    return this.checked(state, RESTART, (from) => {
-      const resumes = this.keepsState && from.isUnstarted !== true;
+    return this.checked(state, RESTART, (given) => {
+      const from = withContext(state, given);
+      const resumes = this.keepsState && !from.isUnstarted;
       const context = { ...played.firstContext, ...this.durableOf(from) };
       const back = resumes ? { snapshot: from.snapshot, actions: [] } : played.begin(this.guarded(context));
       const { snapshot, actions } = this.taken(
@@ -211,6 +188,36 @@ export class MachineBehaviour implements Behaviour<State> {
     return Object.fromEntries(
       Object.entries(snapshot.context).filter(([field]) => durable === true || durable.includes(field)),
     );
+  }
+
+  private givenOf(event: PartyEvent): GivenEvent {
+    let given = this.events.get(event);
+    if (given === undefined) {
+      given = { strict: strict(event, event.type), orders: this.ordersOf(event), reordered: [] };
+      this.events.set(event, given);
+    }
+    return given;
+  }
+
+  private resultOf(from: State, context: Context | undefined, event: PartyEvent, needsXState: boolean): StepResult {
+    if (from.isUnstarted) return event.type === BEGINS.event.type ? this.played.begin() : undefined;
+    const data = { context: context ?? from.snapshot.context, fields: context ?? from.fields };
+    const assigned = needsXState ? undefined : assignedBy(from.snapshot, event, this.played.reached, data);
+    if (assigned === undefined) return this.taken(withContext(from, context), event);
+    return assigned === null ? undefined : { assigned };
+  }
+
+  private reactionTo(from: State, event: PartyEvent, result: NonNullable<StepResult>): Reaction<State> {
+    if ('assigned' in result) {
+      const context = { ...from.fields, ...result.assigned };
+      const next = this.known.get(`${from.value} ${dataText(context, this.party.keepsOrder)}${from.more}`);
+      const isEnough = next !== undefined && !this.followsOriginals;
+      return { state: isEnough ? next : this.stateOf({ ...from.snapshot, context }, from), outputs: [] };
+    }
+    if (from.isUnstarted) return this.stepped(from, event, IDLE, result);
+    const ended = endedBy(event);
+    const running = ended === undefined ? from : { ...from, invoked: from.invoked.filter((each) => each !== ended) };
+    return this.stepped(from, event, running, result);
   }
 
   private taken({ snapshot, invoked }: Pick<State, 'snapshot' | 'invoked'>, event: PartyEvent): PlayedStep | undefined {
@@ -277,7 +284,7 @@ export class MachineBehaviour implements Behaviour<State> {
       return start === undefined ? [] : { id, input: start.params.input };
     });
     return {
-      state: this.stateOf(snapshot, { timers, invoked }),
+      state: this.stateOf(snapshot, { timers, invoked, isUnstarted: false }),
       outputs,
       abandons,
       ...(invokes.length > 0 && { invokes }),
@@ -285,15 +292,14 @@ export class MachineBehaviour implements Behaviour<State> {
     };
   }
 
-  private stateOf(given: AnyMachineSnapshot, { timers, invoked, isUnstarted }: Running): State {
+  private stateOf(given: AnyMachineSnapshot, running: Running): State {
+    const { timers, invoked, isUnstarted } = running;
     const { keepsOrder, seen } = this.party;
-    const history = Object.entries(given.historyValue as Record<string, readonly { readonly id: string }[]>);
-    const marks = [...invoked, ...(isUnstarted ? ['unstarted'] : []), ...(given.status === 'error' ? ['failed'] : [])];
-    const more = history.length + timers.length + marks.length === 0 ? '' : moreOf(history, timers, marks);
+    const more = moreOf(given, running);
     const value = dataText(given.value);
     const key = `${value} ${dataText(given.context, keepsOrder)}${more}`;
     const known = this.known.get(key);
-    if (known?.originals !== undefined && this.followsOriginals && known.hasTrueOriginals !== true)
+    if (known?.originals !== undefined && this.followsOriginals && !known.hasTrueOriginals)
       Object.assign(known, { originals: given.context, hasTrueOriginals: true });
     if (known !== undefined) return known;
     if (this.first === undefined) seen.fields.beginsWith(given.context);
@@ -309,27 +315,29 @@ export class MachineBehaviour implements Behaviour<State> {
       more,
       timers,
       invoked,
+      isUnstarted,
       orders: this.ordersOf(context) + Number(this.hasOrderedFields(context)),
+      reordered: undefined,
       originals: hasObjects(context) ? given.context : undefined,
-      ...(isUnstarted && { isUnstarted }),
-      ...(this.first === undefined && { hasTrueOriginals: true as const }),
+      hasTrueOriginals: this.first === undefined,
     };
     this.known.set(key, state);
     return state;
   }
 
-  private guarded<Context extends object>(context: Context): Context {
+  private guarded<Fields extends object>(context: Fields): Fields {
     return strict(Object.freeze(context), `the context of ${this.party.id}`, this.party.seen.fields);
   }
 
-  private reordered(state: State): readonly StateView['context'][] {
-    const { context } = state.snapshot;
+  /** These lack the guard against unknown fields, which is slow. Any effect of reading such a field shows as another reaction. */
+  private reordered(state: State): readonly Context[] {
     const inOrder = (variant: number): object =>
-      variant === state.orders && this.hasOrderedFields(context)
-        ? Object.fromEntries(Object.entries(context).reverse())
-        : reorderedFields(context, variant);
-    state.reordered ??= Array.from({ length: state.orders }, (_, index) =>
-      this.guarded(inOrder(index + 1) as typeof context),
+      variant === state.orders && this.hasOrderedFields(state.fields)
+        ? Object.fromEntries(Object.entries(state.fields).reverse())
+        : reorderedFields(state.fields, variant);
+    state.reordered ??= Array.from(
+      { length: state.orders },
+      (_, index) => Object.freeze(inOrder(index + 1)) as Context,
     );
     return state.reordered;
   }
@@ -339,7 +347,7 @@ export class MachineBehaviour implements Behaviour<State> {
     return !this.party.keepsOrder && Object.keys(context).length > Object.keys(this.played.firstContext).length + 1;
   }
 
-  private originalsOf({ originals }: State): StateView['context'] {
+  private originalsOf({ originals }: State): Context {
     return this.guarded({ ...originals });
   }
 
@@ -347,25 +355,20 @@ export class MachineBehaviour implements Behaviour<State> {
     return this.party.keepsOrder ? 0 : otherOrders(fields, this.known.size < THOROUGH_STATES);
   }
 
-  private checked<From extends State | undefined>(
-    state: From,
+  /** `compute` gets the context that replaces that of the state, if one does. */
+  private checked(
+    state: State | undefined,
     event: PartyEvent | string,
-    compute: (state: From, variant?: Variant) => Reaction<State> | undefined,
+    compute: (context?: Context, variant?: Variant) => Reaction<State> | undefined,
     ordersOfEvent = 0,
     maySeeOrder = (): boolean => true,
   ): Reaction<State> | undefined {
     const ordersOfContext = state?.orders ?? 0;
     const orders = ordersOfContext + ordersOfEvent + Math.min(ordersOfContext, ordersOfEvent);
-    const withContextIn = (order: number): From =>
-      state && { ...state, snapshot: { ...state.snapshot, context: this.reordered(state)[order - 1] } };
+    const contextIn = (order: number): Context | undefined => state && this.reordered(state)[order - 1];
     const withOriginals = (): Reaction<State> | undefined => {
-      const from = state && {
-        ...state,
-        fields: state.originals,
-        snapshot: { ...state.snapshot, context: this.originalsOf(state) },
-      };
       this.followsOriginals = true;
-      const reaction = compute(from as From, 'with originals');
+      const reaction = compute(state && this.originalsOf(state), 'with originals');
       this.followsOriginals = false;
       return reaction;
     };
@@ -374,25 +377,15 @@ export class MachineBehaviour implements Behaviour<State> {
         const place = state === undefined ? '' : ` in ${this.view(state).name} ${dataText(state.snapshot.context)}`;
         return `${this.party.id}${place}, on ${typeof event === 'string' ? event : eventText(event)}`;
       },
-      first: () => compute(state),
-      again: () => compute(state, 'by XState'),
+      first: () => compute(),
+      again: () => compute(undefined, 'by XState'),
       withOriginals: state?.originals && withOriginals,
       orders: () => (maySeeOrder() ? orders : 0),
       reordered: (order) => {
-        if (order <= ordersOfContext) return compute(withContextIn(order));
+        if (order <= ordersOfContext) return compute(contextIn(order));
         const ofBoth = order - ordersOfContext - ordersOfEvent;
-        return ofBoth > 0 ? compute(withContextIn(ofBoth), ofBoth) : compute(state, order - ordersOfContext);
+        return ofBoth > 0 ? compute(contextIn(ofBoth), ofBoth) : compute(undefined, order - ordersOfContext);
       },
     });
   }
 }
-
-const moreOf = (
-  history: readonly [string, readonly { readonly id: string }[]][],
-  timers: readonly Timer[],
-  marks: readonly string[],
-): string =>
-  dataText([
-    new Map(history.map(([id, nodes]) => [id, nodes.map((node) => node.id)])),
-    new Set([...timers.map(({ stacks: _, ...timer }) => timer), ...marks]),
-  ]);

@@ -48,6 +48,7 @@ const onlyChangesState = (reaction: Reaction<Keyed> | undefined): boolean =>
 function equalTo(reaction: Reaction<Keyed> | undefined): (other: Reaction<Keyed> | undefined) => boolean {
   let text: string | undefined;
   return (other) => {
+    if (other === reaction) return true;
     if (onlyChangesState(reaction) && onlyChangesState(other)) return reaction?.state.key === other?.state.key;
     text ??= reactionText(reaction);
     return reactionText(other) === text;

@@ -5,6 +5,7 @@
 import type { AnyMachineSnapshot, AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { actionOf } from './chart.ts';
 import type { PartyEvent } from './model.ts';
+import { countAsRead } from './state-view.ts';
 
 /** What a guard or an assignment gets. XState gives an assignment three more members, and only XState can. */
 class Given {
@@ -95,16 +96,23 @@ function choicesIn(snapshot: AnyMachineSnapshot, type: string): Choices | null {
   return byType?.get(type) ?? null;
 }
 
-/** The fields that the step assigns; null if the event is ignored; undefined if XState has to tell. Adds the transition to `taken`. */
+/**
+ * The fields that the step assigns; null if the event is ignored; undefined if XState has to tell. Adds the transition to `taken`.
+ * `context` is used in place of the snapshot's. `fields` is the same without a guard against unknown fields, which is slow to copy.
+ */
 export function assignedBy(
   snapshot: AnyMachineSnapshot,
   event: PartyEvent,
   taken: Set<unknown>,
+  { context, fields }: { readonly context: object; readonly fields: object } = {
+    context: snapshot.context,
+    fields: snapshot.context,
+  },
 ): object | null | undefined {
   const choices = choicesIn(snapshot, event.type);
   if (choices === null) return undefined;
   const { branches, eventless } = choices;
-  const given = new Given(snapshot.context, event);
+  const given = new Given(context, event);
   try {
     const branch = chosen(branches, given);
     if (branch === undefined) return chosen(eventless, given) === undefined ? null : undefined;
@@ -113,7 +121,8 @@ export function assignedBy(
     const assigned = branch.assignment?.(given) ?? undefined;
     if (given.isLacking || assigned === undefined) return undefined;
     if (eventless.length === 0) return assigned;
-    const goesOn = chosen(eventless, new Given({ ...snapshot.context, ...assigned }, event)) !== undefined;
+    countAsRead(fields);
+    const goesOn = chosen(eventless, new Given({ ...fields, ...assigned }, event)) !== undefined;
     return goesOn ? undefined : assigned;
   } catch {
     /** XState throws it again, unless it came of a member that is lacking here. */

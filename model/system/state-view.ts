@@ -5,6 +5,7 @@ import { nearestText } from '../nearest-name.ts';
 import type { MachineParty } from './action-outputs.ts';
 import type { ContextFields } from './context-fields.ts';
 import type { StateView } from './model.ts';
+import { hasObjects } from './object-identity.ts';
 
 /** A tag or state that the machine lacks would make a condition false or true for ever, so it is refused. */
 export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: MachineParty): StateView {
@@ -43,6 +44,11 @@ let objectReads = 0;
 
 /** How often an array, object, Set or Map has been read from strict data. Code that leaves this unchanged has seen none of them. */
 export const countOfObjectReads = (): number => objectReads;
+
+/** For fields that code gets without their guard, so that its reads of them cannot be counted. */
+export function countAsRead(fields: object): void {
+  if (hasObjects(fields)) objectReads++;
+}
 
 /** A field that is misspelt would be undefined, and make a guard or a property false or true for ever. */
 export const strict = <Data extends object>(data: Data, name: string, fields?: ContextFields): Data =>

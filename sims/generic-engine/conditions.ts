@@ -193,9 +193,9 @@ export class CachedCondition {
 
   private viewsOf(parties: readonly number[]): readonly PartyView[] {
     if (!this.read.includes(parties[0] as number)) this.read = [...this.read, ...parties].sort((a, b) => a - b);
-    return parties.map(
-      (party) => this.standIns.find(({ id }) => id === this.tables.idOf(party)) ?? this.viewOf(party, this.standings),
-    );
+    const views = parties.map((party) => this.viewOf(party, this.standings));
+    if (this.standIns.length === 0) return views;
+    return views.map((view) => this.standIns.find(({ id }) => id === view.id) ?? view);
   }
 }
 

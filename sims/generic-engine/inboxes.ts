@@ -29,6 +29,8 @@ export class Inboxes {
   readonly all: readonly Inbox[][];
   /** A message that arrives is remembered as an echo, from which its copies come. */
   readonly hasEchoes: boolean;
+  /** Of all parties together. */
+  size = 0;
   private readonly tables: Tables;
   /** Equal messages count as one, which is exact where a message may be repeated and need not arrive. */
   private readonly isSet: boolean;
@@ -86,6 +88,7 @@ export class Inboxes {
     if (number < all.length) return number;
     const isHead = (message: number, place: number): boolean =>
       place === 0 || !this.shareQueue(messages[place - 1] as number, message);
+    this.size++;
     all.push({ messages, echoes, heads: this.isSet ? messages : messages.filter(isHead) });
     return number;
   }

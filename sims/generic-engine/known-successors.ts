@@ -40,9 +40,10 @@ export class KnownSuccessors implements StepFilter {
   }
 
   /** The same as `leavesOut` for each of the moves, where that is plain at a glance. */
-  leavesOutAll({ party, inbox, count, alwaysMovesOn }: Listing): boolean {
-    if (party >= this.mover || !alwaysMovesOn || this.space.moves.hasCalls) return false;
-    if (this.parent[this.parties + party] !== inbox) return false;
+  leavesOutAll(listing: Listing): boolean {
+    const { party, inbox, count } = listing;
+    if (party >= this.mover || this.space.moves.hasCalls) return false;
+    if (this.parent[this.parties + party] !== inbox || !this.space.moves.alwaysMovesOn(listing)) return false;
     this.foundEarlier += count;
     return true;
   }

@@ -46,8 +46,8 @@ export interface Listing {
   inbox: number;
   count: number;
   readonly moves: Move[];
-  /** Whether each of them is possible whatever the others do, has one outcome, and leads to another node. */
-  alwaysMovesOn: boolean;
+  /** Of `alwaysMovesOn`, once that is known. */
+  movesOn: boolean | undefined;
 }
 
 /** What is known so far of the moves in one node. */
@@ -66,6 +66,8 @@ interface Own extends Pick<Happening, 'what'> {
 
 /** A list is faster than a hash table, but with many different messages it would be mostly empty. */
 const MAX_LISTED = 128;
+/** Each party keeps 2 to the power of this many listings. */
+const LISTING_BITS = 10;
 const [AS_HEAD, AS_ECHO] = [0, 1];
 const NO_MOVES: readonly Move[] = [];
 
@@ -109,8 +111,8 @@ export class Moves {
   private readonly conditions: Conditions;
   private readonly isExact: boolean;
   private readonly known: readonly NodeMoves[][];
-  /** By party: the last one. States that are expanded one after the other differ in few parties. */
-  private readonly listings: readonly Listing[];
+  /** By party and by a hash of node and inbox: the last one with that hash. */
+  private readonly listings: (Listing | undefined)[];
   /** By party, each with the number of its event. */
   private readonly happenings: readonly (readonly Own[])[];
   private readonly calls = new Memo<Outcome>();
@@ -129,34 +131,38 @@ export class Moves {
       ),
     );
     this.known = tables.parties.map(() => []);
-    this.listings = tables.parties.map((_, party) => ({
-      party,
-      node: -1,
-      inbox: -1,
-      count: 0,
-      moves: [],
-      alwaysMovesOn: false,
-    }));
+    this.listings = new Array(tables.parties.length << LISTING_BITS).fill(undefined);
   }
 
   /** Valid until the next call for the same party. */
   list(party: number, node: number, inbox: number): Listing {
-    const listing = this.listings[party] as Listing;
+    const hash = (Math.imul(node, 0x9e3779b1) ^ Math.imul(inbox, 0x85ebca6b)) >>> (32 - LISTING_BITS);
+    const place = (party << LISTING_BITS) + hash;
+    this.listings[place] ??= { party, node: -1, inbox: -1, count: 0, moves: [], movesOn: undefined };
+    const listing = this.listings[place];
     if (listing.node === node && listing.inbox === inbox) return listing;
     /** A reaction may be refused half way. */
     listing.node = -1;
     listing.count = this.fill(listing.moves, party, node, inbox);
     listing.node = node;
     listing.inbox = inbox;
-    listing.alwaysMovesOn = this.alwaysMovesOn(listing);
+    listing.movesOn = undefined;
     return listing;
   }
 
-  private alwaysMovesOn({ moves, count, node }: Listing): boolean {
+  /** Whether each move is known to be possible whatever the others do, to have one outcome, and to lead to another node. */
+  alwaysMovesOn(listing: Listing): boolean {
+    listing.movesOn ??= this.movesOn(listing);
+    return listing.movesOn === true;
+  }
+
+  /** Undefined if an outcome has not been computed yet. */
+  private movesOn({ moves, count, node }: Listing): boolean | undefined {
     for (let index = 0; index < count; index++) {
       const { outcome, when, fault } = moves[index] as Move;
-      if (outcome === undefined || outcome === null || outcome.node === node) return false;
-      if (when !== undefined || outcome.crowd > 0 || outcome.before !== undefined) return false;
+      if (when !== undefined || outcome === null) return false;
+      if (outcome === undefined) return undefined;
+      if (outcome.node === node || outcome.crowd > 0 || outcome.before !== undefined) return false;
       if (fault >= 0 && this.tables.model.faults[fault]?.times !== undefined) return false;
     }
     return true;

@@ -21,6 +21,8 @@ export class Nodes {
   readonly all: readonly NodeParts[][];
   /** By party and number: twice the state, plus 1 unless the party is up. */
   readonly standings: readonly number[][];
+  /** Of all parties together. */
+  size = 0;
   private readonly tables: Tables;
   private readonly lists: readonly IntLists[];
   private readonly timed = new IntMap();
@@ -72,6 +74,7 @@ export class Nodes {
     const number = lists.number();
     const all = this.all[party] as NodeParts[];
     if (number === all.length) {
+      this.size++;
       all.push({ state, status, side, timers, order });
       this.standings[party]?.push(state * 2 + Number(status !== UP));
     }

@@ -41,12 +41,27 @@ class Images {
   }
 }
 
+/** A party that a swap leaves as it is, and how many of its nodes and inboxes are known to be their own images. */
+interface Bystander {
+  readonly party: number;
+  nodes: number;
+  inboxes: number;
+}
+
+export function exchange(states: Int32Array, first: number, second: number): void {
+  const value = states[first] as number;
+  states[first] = states[second] as number;
+  states[second] = value;
+}
+
 /** Its methods give the image of a number. Each image is computed once. */
 export class Swap {
   readonly members: readonly [Member, Member];
   readonly names: Names;
   /** By party: its image. */
   readonly parties: readonly number[];
+  /** The parties of the first member. */
+  private readonly exchanged: readonly number[];
   private readonly tables: Tables;
   private readonly nodes: Nodes;
   private readonly inboxes: Inboxes;
@@ -54,6 +69,11 @@ export class Swap {
   private readonly ofStates: Images;
   private readonly ofNodes: Images;
   private readonly ofInboxes: Images;
+  /** The parties of the two members, and those that name one of them in some node or inbox. The rest are bystanders. */
+  private affected: readonly number[];
+  private readonly bystanders: Set<Bystander>;
+  /** How many nodes and inboxes there were when the two were last told apart. */
+  private seenParts = 0;
 
   constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, members: readonly [Member, Member]) {
     const [first, second] = members;
@@ -65,6 +85,11 @@ export class Swap {
     this.members = members;
     this.names = names;
     this.parties = tables.parties.map(({ id }) => tables.party(names.get(id) ?? id));
+    this.exchanged = first.parties.map((id) => tables.party(id));
+    const all = [...this.parties.keys()];
+    this.affected = all.filter((party) => this.party(party) !== party);
+    const others = all.filter((party) => this.party(party) === party);
+    this.bystanders = new Set(others.map((party) => ({ party, nodes: 0, inboxes: 0 })));
     this.ofStates = new Images(tables.parties.length);
     this.ofNodes = new Images(tables.parties.length);
     this.ofInboxes = new Images(tables.parties.length);
@@ -95,12 +120,62 @@ export class Swap {
     return { kind, what: kind === ARM || kind === DISARM ? this.timer(what) : this.message(what) };
   }
 
-  node(party: number, node: number): number {
+  /** Replaces the standings of all parties by their images. */
+  renameStandings(standings: Int32Array): void {
+    for (let party = 0; party < standings.length; party++) {
+      const standing = standings[party] as number;
+      standings[party] = this.state(party, standing >> 1) * 2 + (standing & 1);
+    }
+    this.exchangeParties(standings, 0);
+  }
+
+  /** Replaces the nodes and inboxes of a global state by their images. */
+  rename(states: Int32Array, at: number): void {
+    if (this.seenParts !== this.nodes.size + this.inboxes.size) this.findAffected();
+    const { affected } = this;
+    const inboxesAt = at + this.parties.length;
+    for (let index = 0; index < affected.length; index++) {
+      const party = affected[index] as number;
+      states[at + party] = this.node(party, states[at + party] as number);
+      states[inboxesAt + party] = this.inbox(party, states[inboxesAt + party] as number);
+    }
+    this.exchangeParties(states, at);
+    this.exchangeParties(states, inboxesAt);
+  }
+
+  private exchangeParties(fields: Int32Array, at: number): void {
+    const { exchanged } = this;
+    for (let index = 0; index < exchanged.length; index++) {
+      const party = exchanged[index] as number;
+      exchange(fields, at + party, at + this.party(party));
+    }
+  }
+
+  /** Looks at the nodes and inboxes that are new. */
+  private findAffected(): void {
+    for (const bystander of this.bystanders) {
+      if (!this.changesSomePartOf(bystander)) continue;
+      this.bystanders.delete(bystander);
+      this.affected = [...this.affected, bystander.party].sort((a, b) => a - b);
+    }
+    this.seenParts = this.nodes.size + this.inboxes.size;
+  }
+
+  private changesSomePartOf(bystander: Bystander): boolean {
+    const { party } = bystander;
+    for (; bystander.nodes < (this.nodes.all[party]?.length ?? 0); bystander.nodes++)
+      if (this.node(party, bystander.nodes) !== bystander.nodes) return true;
+    for (; bystander.inboxes < (this.inboxes.all[party]?.length ?? 0); bystander.inboxes++)
+      if (this.inbox(party, bystander.inboxes) !== bystander.inboxes) return true;
+    return false;
+  }
+
+  private node(party: number, node: number): number {
     const known = this.ofNodes.get(party, node);
     return known === ABSENT ? this.renameNode(party, node) : known;
   }
 
-  inbox(party: number, inbox: number): number {
+  private inbox(party: number, inbox: number): number {
     const known = this.ofInboxes.get(party, inbox);
     return known === ABSENT ? this.renameInbox(party, inbox) : known;
   }

@@ -99,9 +99,7 @@ export class Search {
   /** An array that grows is held twice for a moment. Once nothing grows any more, cycles are sought in the kept edges. */
   private get peakBytes(): number {
     const { nodes, inboxes, moves, clocks, compiled } = this.space;
-    const countOf = (byParty: readonly (readonly unknown[])[]): number =>
-      byParty.reduce((sum, { length }) => sum + length, 0);
-    const ofParties = countOf(nodes.all) * BYTES.node + countOf(inboxes.all) * BYTES.inbox;
+    const ofParties = nodes.size * BYTES.node + inboxes.size * BYTES.inbox;
     const ofReactions = compiled.tables.rows.length * BYTES.row + moves.size * BYTES.move;
     const ofArrays = this.bytes + (clocks?.bytes ?? 0);
     const ofCycles = this.options.keepsEdges === true ? this.visited.size * BYTES.cycles : 0;

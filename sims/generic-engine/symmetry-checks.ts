@@ -4,26 +4,24 @@
  */
 import { dataText, eventText, renamed } from '../../model/system/data.ts';
 import { type Happening, PartlySymmetric, SystemRefused } from '../../model/system/model.ts';
-import { IntLists } from '../../properties/int-tables.ts';
 import type { CachedCondition, Standings } from './conditions.ts';
+import { Questions } from './questions.ts';
+import { RenamedAnswers } from './renamed-answers.ts';
 import type { Swap } from './renaming.ts';
 import { ARM, CALL, DISARM, type Op, type Row, SAY, START, type Tables } from './tables.ts';
 
 type Effect = Pick<Row, 'next' | 'ops'>;
 type Deferral = Tables['deferrals'][number];
 
-/** What a condition is asked about. */
-interface Question {
-  readonly standings: Standings;
-  readonly party: number | undefined;
-}
-
-/** A condition is tried on all renamings of a state if they are at most so many, and else with each party in each place. */
-const MAX_RENAMINGS = 120;
+/** When the questions of a condition take more, all that have been tested are forgotten. */
+const MAX_BYTES_OF_QUESTIONS = 32 << 20;
 
 export class SymmetryChecks {
   private readonly tables: Tables;
   private readonly swaps: readonly Swap[];
+  /** By the parties that conditions read. */
+  private readonly questions = new Map<string, Questions>();
+  private readonly answers = new Map<CachedCondition, RenamedAnswers>();
   private testedRows = 0;
   private testedDeferrals = 0;
 
@@ -45,34 +43,27 @@ export class SymmetryChecks {
   }
 
   testCondition(condition: CachedCondition, standings: Standings, answer: boolean): void {
-    const { swaps } = this;
-    const asked: Question = { standings, party: condition.party };
-    const seen: Question[] = [];
-    const keys = new IntLists();
-    const scratch = new Int32Array(standings.length);
-    const numberOf = ({ party = -1, standings }: Question): number => {
-      const { read } = condition;
-      keys.add(party);
-      for (let index = 0; index < read.length; index++) keys.add(standings[read[index] as number] as number);
-      return keys.number();
-    };
-    const testedImage = (question: Question, swap: Swap): Question => {
-      const image = imageOf(question, swap, scratch);
-      const number = numberOf(image);
-      if (number < seen.length) return seen[number] as Question;
-      if (condition.compute(image.standings, image.party) !== answer)
-        throw new SystemRefused(refusal(swap, `${condition.name} has another answer`));
-      seen.push({ ...image, standings: scratch.slice() });
-      return seen[number] as Question;
-    };
-    seen[numberOf(asked)] = asked;
-    for (const question of seen) {
-      if (seen.length > MAX_RENAMINGS) break;
-      for (const swap of swaps) testedImage(question, swap);
-    }
-    if (seen.length <= MAX_RENAMINGS) return;
-    let turned = asked;
-    for (let turn = 0; turn < swaps.length; turn++) for (const swap of swaps) turned = testedImage(turned, swap);
+    const answers = this.answersOf(condition);
+    const changing = answers.swapThatChanges(standings, answer);
+    if (changing !== undefined)
+      throw new SystemRefused(refusal(this.swaps[changing] as Swap, `${condition.name} has another answer`));
+    /** It has read more parties meanwhile, so questions that have counted as one may differ. */
+    if (answers.read !== condition.read) this.testCondition(condition, standings, answer);
+  }
+
+  private answersOf(condition: CachedCondition): RenamedAnswers {
+    const { swaps, tables } = this;
+    const { read } = condition;
+    const known = this.answers.get(condition);
+    if (known !== undefined && known.questions.bytes > MAX_BYTES_OF_QUESTIONS) {
+      this.questions.clear();
+      this.answers.clear();
+    } else if (known?.read === read) return known;
+    const questions = this.questions.get(read.join()) ?? new Questions(swaps, read, tables.parties.length);
+    const answers = new RenamedAnswers(condition, questions, swaps.length);
+    this.questions.set(read.join(), questions);
+    this.answers.set(condition, answers);
+    return answers;
   }
 
   private testRow(swap: Swap, row: Row): void {
@@ -125,14 +116,6 @@ export class SymmetryChecks {
     const { tables } = this;
     return `${tables.idOf(party)} in ${tables.stateText(party, state)}, on ${eventText(tables.events.at(event))},`;
   }
-}
-
-function imageOf({ standings, party }: Question, swap: Swap, image: Standings): Question {
-  for (let each = 0; each < standings.length; each++) {
-    const standing = standings[each] as number;
-    image[swap.party(each)] = swap.state(each, standing >> 1) * 2 + (standing & 1);
-  }
-  return { standings: image, party: party === undefined ? undefined : swap.party(party) };
 }
 
 const difference = ({ members: [first, second] }: Swap, what: string): string =>

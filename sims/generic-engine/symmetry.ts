@@ -4,11 +4,12 @@
  */
 import { dataText, renamed } from '../../model/system/data.ts';
 import type { Member } from '../../model/system/model.ts';
-import { Memo } from '../../properties/int-tables.ts';
+import { ABSENT, Memo } from '../../properties/int-tables.ts';
+import { grown } from '../model-checker/state-store.ts';
 import { hashOf } from '../run/letters.ts';
 import type { Inboxes } from './inboxes.ts';
 import type { Nodes } from './nodes.ts';
-import { type Names, renamedState, Swap } from './renaming.ts';
+import { exchange, type Names, renamedState, Swap } from './renaming.ts';
 import { SymmetryChecks } from './symmetry-checks.ts';
 import type { Tables } from './tables.ts';
 
@@ -21,6 +22,29 @@ const mixed = (hash: number, more: number): number => {
   const product = Math.imul(hash ^ more, 0x9e3779b1);
   return product ^ (product >>> 15);
 };
+
+/** Marks by the number of a node or inbox. They lie side by side, since a search reads them for every successor. */
+class MarkRows {
+  /** A row is a 1 if it has been set, and then the marks. */
+  data: Int32Array = new Int32Array(0);
+  private readonly width: number;
+
+  constructor(marks: number) {
+    this.width = 1 + marks;
+  }
+
+  /** The place of the first mark in `data`, or ABSENT. */
+  placeOf(number: number): number {
+    const at = number * this.width;
+    return at < this.data.length && this.data[at] === 1 ? at + 1 : ABSENT;
+  }
+
+  set(number: number, marks: Marks): void {
+    const at = number * this.width;
+    if (at + this.width > this.data.length) this.data = grown(this.data, at + this.width);
+    this.data.set([1, ...marks], at);
+  }
+}
 
 export class Symmetry {
   readonly checks: SymmetryChecks;
@@ -36,11 +60,14 @@ export class Symmetry {
   /** By member: names under which it is "me", and all other members are alike. */
   private readonly masks: readonly Names[];
   private readonly marks = new Memo<Marks>();
-  /** By party and number. */
-  private readonly nodeMarks: readonly Marks[][];
-  private readonly inboxMarks: readonly Marks[][];
+  /** By party. The marks of a node are followed by a code for its status and side. */
+  private readonly nodeMarks: readonly MarkRows[];
+  private readonly inboxMarks: readonly MarkRows[];
   private readonly keys: Int32Array;
-  private readonly before: Int32Array;
+  /** Of the state that was sorted last: its nodes and inboxes, what each party adds to the key of each member, and the sums of that. */
+  private readonly lastFields: Int32Array;
+  private readonly terms: Int32Array;
+  private readonly sums: Int32Array;
 
   constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, children: number) {
     const { symmetric, parties } = tables.model;
@@ -66,10 +93,12 @@ export class Symmetry {
         ),
       );
     this.masks = this.members.map((me) => new Map(masked(me)));
-    this.nodeMarks = parties.map(() => []);
-    this.inboxMarks = parties.map(() => []);
+    this.nodeMarks = parties.map(() => new MarkRows(this.members.length + 1));
+    this.inboxMarks = parties.map(() => new MarkRows(this.members.length));
     this.keys = new Int32Array(this.members.length);
-    this.before = new Int32Array(2 * parties.length);
+    this.lastFields = new Int32Array(2 * parties.length).fill(-1);
+    this.terms = new Int32Array(parties.length * this.members.length);
+    this.sums = new Int32Array(this.members.length);
     this.checks = new SymmetryChecks(
       tables,
       this.swaps.filter((swap) => swap !== undefined),
@@ -92,41 +121,53 @@ export class Symmetry {
   }
 
   swap(states: Int32Array, at: number, number: number): void {
-    const { before, children, parties } = this;
+    const { children } = this;
     const swap = this.swaps[number] as Swap;
-    for (let field = 0; field < before.length; field++) before[field] = states[at + field] as number;
-    for (let party = 0; party < parties; party++) {
-      const image = at + swap.party(party);
-      states[image] = swap.node(party, before[party] as number);
-      states[image + parties] = swap.inbox(party, before[parties + party] as number);
-    }
+    swap.rename(states, at);
     if (children < 0) return;
     const [{ child: first }, { child: second }] = swap.members;
     if (first === undefined || second === undefined) return;
-    const [a, b] = [at + children + first, at + children + second];
-    [states[a], states[b]] = [states[b] as number, states[a] as number];
+    exchange(states, at + children + first, at + children + second);
   }
 
+  /** States that are sorted one after the other differ in few parties, so only the terms of those are replaced. */
   private computeKeys(states: Int32Array, at: number): void {
-    const { keys, members, parties, children } = this;
-    for (let member = 0; member < keys.length; member++) {
-      const { child } = members[member] as Member;
-      keys[member] = child === undefined || children < 0 ? 0 : mixed(1, states[at + children + child] as number);
-    }
+    const { keys, sums, lastFields, members, parties, children } = this;
     for (let party = 0; party < parties; party++) {
       const node = states[at + party] as number;
       const inbox = states[at + parties + party] as number;
-      const ofNode = (this.nodeMarks[party] as Marks[])[node] ?? this.marksOfNode(party, node);
-      const ofInbox = (this.inboxMarks[party] as Marks[])[inbox] ?? this.marksOfInbox(party, inbox);
-      const { status, side } = this.nodes.at(party, node);
-      for (let member = 0; member < keys.length; member++)
-        (keys[member] as number) += mixed((ofNode[member] as number) + (ofInbox[member] as number), status * 2 + side);
+      if (node !== lastFields[party] || inbox !== lastFields[parties + party]) this.replaceTerms(party, node, inbox);
     }
+    for (let member = 0; member < keys.length; member++) {
+      const child = children < 0 ? undefined : (members[member] as Member).child;
+      const ofMonitors = child === undefined ? 0 : mixed(1, states[at + children + child] as number);
+      keys[member] = (sums[member] as number) + ofMonitors;
+    }
+  }
+
+  private replaceTerms(party: number, node: number, inbox: number): void {
+    const { sums, terms } = this;
+    const ofNodes = this.nodeMarks[party] as MarkRows;
+    const ofInboxes = this.inboxMarks[party] as MarkRows;
+    if (ofNodes.placeOf(node) === ABSENT) ofNodes.set(node, this.marksOfNode(party, node));
+    if (ofInboxes.placeOf(inbox) === ABSENT) ofInboxes.set(inbox, this.marksOfInbox(party, inbox));
+    const nodeAt = ofNodes.placeOf(node);
+    const inboxAt = ofInboxes.placeOf(inbox);
+    const status = ofNodes.data[nodeAt + sums.length] as number;
+    const first = party * sums.length;
+    for (let member = 0; member < sums.length; member++) {
+      const mark = (ofNodes.data[nodeAt + member] as number) + (ofInboxes.data[inboxAt + member] as number);
+      const term = mixed(mark, status);
+      sums[member] = (sums[member] as number) + term - (terms[first + member] as number);
+      terms[first + member] = term;
+    }
+    this.lastFields[party] = node;
+    this.lastFields[this.parties + party] = inbox;
   }
 
   private marksOfNode(party: number, node: number): Marks {
     const { tables } = this;
-    const { state, timers } = this.nodes.at(party, node);
+    const { state, timers, status, side } = this.nodes.at(party, node);
     const textOfState = (mask: Names): string => {
       const key = tables.parties[party]?.behaviour.key(renamedState(tables, party, state, mask));
       return `${renamed(tables.idOf(party), mask)} ${key}`;
@@ -135,7 +176,7 @@ export class Symmetry {
       this.marksOf(STATE, party, state, textOfState),
       ...timers.map((each) => this.marksOf(TIMER, 0, each, this.textOfEvent(party, tables.timers.at(each).event))),
     ]);
-    return remembered(this.nodeMarks[party] as Marks[], node, marks);
+    return [...marks, status * 2 + side];
   }
 
   private marksOfInbox(party: number, inbox: number): Marks {
@@ -143,8 +184,7 @@ export class Symmetry {
       const { from, event } = this.tables.messages.at(message);
       return this.marksOf(MESSAGE, 0, message, this.textOfEvent(from, event));
     };
-    const marks = this.summed(this.inboxes.at(party, inbox).messages.map(ofMessage));
-    return remembered(this.inboxMarks[party] as Marks[], inbox, marks);
+    return this.summed(this.inboxes.at(party, inbox).messages.map(ofMessage));
   }
 
   private textOfEvent(party: number, event: number): (mask: Names) => string {
@@ -158,11 +198,4 @@ export class Symmetry {
   private summed(parts: readonly Marks[]): Marks {
     return this.masks.map((_, member) => parts.reduce((sum, marks) => (sum + (marks[member] as number)) | 0, 0));
   }
-}
-
-/** Keeps the list free of holes, which would make reading it slow. */
-function remembered(list: (Marks | undefined)[], place: number, marks: Marks): Marks {
-  while (list.length <= place) list.push(undefined);
-  list[place] = marks;
-  return marks;
 }

@@ -16,6 +16,8 @@ import type { Incomplete } from '../../../model/protocol/pieces.ts';
 import { isSystem } from '../../../model/system/system-model.ts';
 import type { SentProtocol } from '../../../sims/systems/protocol/system.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
+import { withImported } from '../../fingerprints/imported-files.ts';
+import { textOf as textOfFile } from '../../fingerprints/target-files.ts';
 import { notice } from '../../notices.ts';
 import { closedDefinition, type DraftAnswer, type DraftText, problemOf } from './closing.ts';
 import { definitionIn, type Loaded, loadedValue } from './in-process.ts';
@@ -153,10 +155,18 @@ export function codeFromFile(name: string): Parsed<Code> {
     return loaded.ok ? parsed({ ...loaded.value, file, more }) : loaded;
   };
   /** That saves a process, which would only say that the file must be run here. */
-  const early = /\b(defineSystem|withParameters)\b/.test(text.value) ? here() : undefined;
+  const early = looksLikeSystem(path, text.value) ? here() : undefined;
   if (early?.ok === true && 'definition' in early.value && isSystem(early.value.definition)) return early;
   const answer = said({ path, more, bytes: bytes.value }, readerProgram());
   return answer.ok && 'isOpen' in answer.value ? here() : protocolIn(answer, { path, file, more });
+}
+
+/** A file may also take its system from another one, as in `export default twoPhase(8)`. */
+function looksLikeSystem(path: string, text: string): boolean {
+  const definesSystem = (source: string): boolean => /\b(defineSystem|withParameters)\b/.test(source);
+  if (definesSystem(text)) return true;
+  if (/\b(defineProtocol|defineDraft)\b/.test(text)) return false;
+  return withImported([path]).some((file) => definesSystem(textOfFile(file)));
 }
 
 function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'>): Parsed<SentProtocol> {
