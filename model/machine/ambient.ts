@@ -68,6 +68,9 @@ const standIn =
   () =>
     current === undefined ? real() : current(source, real());
 
+/** Two of the stand-ins, while they are installed. */
+let installed: { readonly now: () => number; readonly random: () => number } | undefined;
+
 /** The monotonic clocks of Node.js. */
 function installInProcess(): () => void {
   const { uptime, hrtime } = process;
@@ -90,6 +93,8 @@ function installInProcess(): () => void {
  * stand-ins, since it may keep one, as in `const clock = { now: Date.now }`.
  */
 export function installStandIns(): () => void {
+  if (Date.now === installed?.now && Math.random === installed.random) return () => {};
+  const outer = installed;
   const timing: Pick<typeof performance, 'now'> = Object.getPrototypeOf(performance);
   const real = { date: Date, now: Date.now, sinceStart: timing.now, random: Math.random };
   Date.now = standIn('the clock', real.now);
@@ -97,7 +102,9 @@ export function installStandIns(): () => void {
   Math.random = standIn('Math.random()', real.random);
   globalThis.Date = askingNow(real.date);
   const restoreProcess = installInProcess();
+  installed = { now: Date.now, random: Math.random };
   return () => {
+    installed = outer;
     restoreProcess();
     globalThis.Date = real.date;
     Math.random = real.random;

@@ -53,7 +53,8 @@ export function outputsOf(action: Played, { id, chart, addressees, keepsOrder }:
       const event = { ...emitted.event, from };
       dataText(event);
       const ids = emitted.to.flatMap((address) => addressees(address, event.type));
-      return ids.map((to) => ({ type: 'send', to, event: sealed(event, keepsOrder) }));
+      const message = sealed(event, keepsOrder);
+      return ids.map((to) => ({ type: 'send', to, event: message }));
     }
     case 'xstate.raise': {
       const { event = { type: '' }, delay, id: name } = params;

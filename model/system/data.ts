@@ -4,28 +4,77 @@ import type { PartyEvent } from './model.ts';
 /** Something that is not data, such as a function or a Date. */
 export class NotData extends Error {}
 
-const isPlain = (value: object): boolean => [Object.prototype, null].includes(Object.getPrototypeOf(value));
+function isPlain(value: object): boolean {
+  const prototype = Object.getPrototypeOf(value);
+  return prototype === Object.prototype || prototype === null;
+}
 
 /** Sealed values whose order counts. */
 const ORDERED = new WeakSet<object>();
 
+/** A cache takes no longer strings, and is emptied when it has so many. */
+const MAX_CACHED = { length: 64, texts: 4_096 };
+
+/** A model has few strings and keys, and a look-up is several times as fast as quoting one again. */
+function cached(textOf: (given: string) => string): (given: string) => string {
+  const texts = new Map<string, string>();
+  return (given) => {
+    if (given.length > MAX_CACHED.length) return textOf(given);
+    let text = texts.get(given);
+    if (text !== undefined) return text;
+    if (texts.size === MAX_CACHED.texts) texts.clear();
+    text = textOf(given);
+    texts.set(given, text);
+    return text;
+  };
+}
+
+const quoted = cached((text) => JSON.stringify(text));
+const labelOf = cached((key) => `${/^\w+$/.test(key) ? key : JSON.stringify(key)}: `);
+
 /** Equal data, and only that, has equal text. It is also how schedules show data. */
 export function dataText(value: unknown, keepsOrder = false): string {
-  if (typeof value === 'string') return JSON.stringify(value);
+  if (typeof value === 'string') return quoted(value);
   if (typeof value === 'bigint') return `${value}n`;
   if (typeof value === 'function' || typeof value === 'symbol') throw new NotData(`a ${typeof value}`);
   if (typeof value !== 'object' || value === null) return String(value);
-  const textOf = (each: unknown): string => dataText(each, keepsOrder);
-  const listed = (items: string[]): string =>
-    `{${(keepsOrder || ORDERED.has(value) ? items : items.sort()).join(', ')}}`;
-  if (Array.isArray(value)) return `[${value.map(textOf).join(', ')}]`;
-  if (value instanceof Set) return `Set${listed([...value].map(textOf))}`;
-  if (value instanceof Map) return `Map${listed([...value].map(([key, each]) => `${textOf(key)}: ${textOf(each)}`))}`;
+  if (Array.isArray(value)) return `[${value.map((each) => dataText(each, keepsOrder)).join(', ')}]`;
+  const isOrdered = keepsOrder || ORDERED.has(value);
+  if (value instanceof Set || value instanceof Map) {
+    const items = itemTexts(value, keepsOrder);
+    return `${value instanceof Set ? 'Set' : 'Map'}{${(isOrdered ? items : sorted(items, itself)).join(', ')}}`;
+  }
   if (!isPlain(value)) throw new NotData(`a ${value.constructor?.name ?? 'class instance'}`);
+  const keys = Object.keys(value);
   let text = '';
-  for (const [key, label] of labelsOf(Object.keys(value), keepsOrder || ORDERED.has(value)))
-    text += `${text === '' ? '' : ', '}${label}${textOf(Reflect.get(value, key))}`;
+  for (const key of isOrdered ? keys : sorted(keys, labelOf))
+    text += `${text === '' ? '' : ', '}${labelOf(key)}${dataText(Object(value)[key], keepsOrder)}`;
   return `{${text}}`;
+}
+
+function itemTexts(collection: Set<unknown> | Map<unknown, unknown>, keepsOrder: boolean): string[] {
+  const texts: string[] = [];
+  if (collection instanceof Set) for (const item of collection) texts.push(dataText(item, keepsOrder));
+  else for (const [key, item] of collection) texts.push(`${dataText(key, keepsOrder)}: ${dataText(item, keepsOrder)}`);
+  return texts;
+}
+
+const itself = (text: string): string => text;
+
+/** Up to this length an insertion sort is faster than the built-in one, above all for items that are nearly in order. */
+const MAX_INSERTED = 16;
+
+/** In place. */
+function sorted<Item>(items: Item[], textOf: (item: Item) => string): Item[] {
+  if (items.length > MAX_INSERTED) return items.sort((a, b) => (textOf(a) < textOf(b) ? -1 : 1));
+  for (let last = 1; last < items.length; last++) {
+    const item = items[last] as Item;
+    const text = textOf(item);
+    let place = last;
+    for (; place > 0 && text < textOf(items[place - 1] as Item); place--) items[place] = items[place - 1] as Item;
+    items[place] = item;
+  }
+  return items;
 }
 
 /** What is nested more deeply may be a cycle. */
@@ -76,60 +125,51 @@ function haveSameEntries(
   return true;
 }
 
-type Labels = readonly (readonly [key: string, label: string])[];
-
-/** Most objects have the keys of the one before. */
-let last: { readonly keys: readonly string[]; readonly given: Labels; readonly sorted: Labels } = {
-  keys: [],
-  given: [],
-  sorted: [],
-};
-
-function labelsOf(keys: readonly string[], keepsOrder: boolean): Labels {
-  if (keys.length !== last.keys.length || keys.some((key, index) => key !== last.keys[index])) {
-    const given = keys.map((key) => [key, `${/^\w+$/.test(key) ? key : JSON.stringify(key)}: `] as const);
-    last = { keys, given, sorted: given.toSorted(([, a], [, b]) => (a < b ? -1 : 1)) };
-  }
-  return keepsOrder ? last.given : last.sorted;
-}
-
 /** A copy in which every string and key that is in `names` is replaced. */
 export function renamed<Value>(value: Value, names: ReadonlyMap<string, string>): Value {
-  const copy = (each: unknown): unknown => {
-    if (typeof each === 'string') return names.get(each) ?? each;
-    if (typeof each !== 'object' || each === null) return each;
-    if (Array.isArray(each)) return each.map(copy);
-    if (each instanceof Set) return new Set([...each].map(copy));
-    if (each instanceof Map) return new Map([...each].map(([key, inner]) => [copy(key), copy(inner)]));
-    return Object.fromEntries(Object.entries(each).map(([key, inner]) => [copy(key), copy(inner)]));
-  };
-  return copy(value) as Value;
+  if (typeof value === 'string') return (names.get(value) ?? value) as Value;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((each) => renamed(each, names)) as Value;
+  if (value instanceof Set) {
+    const copy = new Set<unknown>();
+    for (const member of value) copy.add(renamed(member, names));
+    return copy as Value;
+  }
+  const entries = value instanceof Map ? [...value] : Object.entries(value);
+  const copies = entries.map(([key, each]) => [renamed(key, names), renamed(each, names)] as const);
+  return (value instanceof Map ? new Map(copies) : Object.fromEntries(copies)) as Value;
 }
 
 const refuseChange = (): never => {
   throw new TypeError('a Set or Map of a context or message is read only: make a new one');
 };
-const NO_CHANGES = Object.fromEntries(
-  ['add', 'set', 'delete', 'clear'].map((method) => [method, { value: refuseChange }]),
-);
+const refusing = (...methods: readonly string[]): PropertyDescriptorMap =>
+  Object.fromEntries(methods.map((method) => [method, { value: refuseChange }]));
+const READ_ONLY = { set: refusing('add', 'delete', 'clear'), map: refusing('set', 'delete', 'clear') };
 
 type Arrange = <Item>(items: Item[], keyOf: (item: Item) => unknown) => Item[];
 
 function arranged<Value>(value: Value, arrange: Arrange | undefined): Value {
   if (typeof value !== 'object' || value === null) return value;
-  const copy = (each: unknown): unknown => arranged(each, arrange);
-  if (Array.isArray(value)) return Object.freeze(value.map(copy)) as Value;
-  const given = value instanceof Set || value instanceof Map ? [...value.entries()] : Object.entries(value);
-  const entries = (arrange?.(given, ([key]) => key) ?? given).map(([key, each]) => [copy(key), copy(each)] as const);
-  const made =
-    value instanceof Set || value instanceof Map
-      ? Object.defineProperties(
-          value instanceof Set ? new Set(entries.map(([key]) => key)) : new Map(entries),
-          NO_CHANGES,
-        )
-      : Object.freeze(Object.fromEntries(entries));
+  if (Array.isArray(value)) return Object.freeze(value.map((each) => arranged(each, arrange))) as Value;
+  const made = value instanceof Set ? arrangedSet(value, arrange) : arrangedEntries(value, arrange);
   if (arrange === undefined) ORDERED.add(made);
-  return made;
+  return made as Value;
+}
+
+function arrangedSet(set: ReadonlySet<unknown>, arrange: Arrange | undefined): object {
+  const given = [...set];
+  const made = new Set<unknown>();
+  for (const member of arrange?.(given, (each) => each) ?? given) made.add(arranged(member, arrange));
+  return Object.defineProperties(made, READ_ONLY.set);
+}
+
+function arrangedEntries(value: object, arrange: Arrange | undefined): object {
+  const given: [unknown, unknown][] = value instanceof Map ? [...value] : Object.entries(value);
+  const inOrder = arrange?.(given, ([key]) => key) ?? given;
+  const entries = inOrder.map(([key, each]) => [arranged(key, arrange), arranged(each, arrange)] as const);
+  if (value instanceof Map) return Object.defineProperties(new Map(entries), READ_ONLY.map);
+  return Object.freeze(Object.fromEntries(entries));
 }
 
 /**
@@ -190,7 +230,7 @@ function sortedBy<Item>(items: Item[], keyOf: (item: Item) => unknown): Item[] {
     const key = keyOf(item);
     return typeof key === 'string' ? key : dataText(key);
   };
-  return items.sort((a, b) => (text(a) < text(b) ? -1 : 1));
+  return sorted(items, text);
 }
 
 /** `ACCEPT {ballot: 1}` */

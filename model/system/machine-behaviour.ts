@@ -21,7 +21,7 @@ import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-mac
 import { ReactionChecks, reactionText } from './reaction-checks.ts';
 import { assignedBy } from './short-cut.ts';
 import { countOfObjectReads, strict, viewOf } from './state-view.ts';
-import { isSameResult, type StepResult } from './step-results.ts';
+import { type ResultTest, type StepResult, sameAs } from './step-results.ts';
 import { prefixesOf } from './torn-steps.ts';
 
 /** An event as a machine gets it, and the same with its data in other orders. */
@@ -83,14 +83,17 @@ export class MachineBehaviour implements Behaviour<State> {
     /** No order can matter to a step whose own code has read only numbers and texts. */
     let maySeeOrder = state.isUnstarted || this.hasOrderedFields(state.fields);
     let first: { readonly result: StepResult; readonly reaction: Reaction<State> | undefined } | undefined;
+    let isLikeFirst: ResultTest | undefined;
     const compute = (context?: Context, variant?: Variant): Reaction<State> | undefined => {
+      /** With the originals, the next state has to take note of its own. */
+      const mayReuse = !this.party.keepsOrder && variant !== 'with originals';
+      if (first !== undefined && mayReuse)
+        isLikeFirst ??= sameAs(first.result, (first.reaction?.state ?? state).fields);
       const needsXState = variant === 'by XState' || (first?.result !== undefined && !('assigned' in first.result));
       const readsBefore = countOfObjectReads();
       const result = this.resultOf(state, context, eventIn(variant, state, event, given), needsXState);
       maySeeOrder ||= countOfObjectReads() > readsBefore;
-      /** With the originals, the next state has to take note of its own. */
-      const mayReuse = !this.party.keepsOrder && variant !== 'with originals';
-      if (first !== undefined && mayReuse && isSameResult(first.result, result)) return first.reaction;
+      if (mayReuse && isLikeFirst?.(result) === true) return first?.reaction;
       const reaction = result && this.reactionTo(withContext(state, context), event, result);
       first ??= { result, reaction };
       return reaction;
@@ -156,7 +159,7 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   renamed(state: State, names: ReadonlyMap<string, string>): State {
-    return this.stateOf({ ...state.snapshot, context: renamed(state.snapshot.context, names) }, state);
+    return this.stateOf({ ...state.snapshot, context: renamed(state.fields, names) }, state);
   }
 
   coverage(): ReturnType<NonNullable<Behaviour['coverage']>> {

@@ -106,6 +106,8 @@ export class Swap {
 
   private renameState(party: number, state: number): number {
     const image = this.tables.state(this.party(party), renamedState(this.tables, party, state, this.names));
+    /** The same swap leads back. */
+    this.ofStates.set(this.party(party), image, state);
     return this.ofStates.set(party, state, image);
   }
 

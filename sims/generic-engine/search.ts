@@ -1,5 +1,6 @@
 /** Breadth-first search of a space, so the first way to a violation is a shortest one. */
 
+import { installStandIns } from '../../model/machine/ambient.ts';
 import { GrowsWithoutEnd } from '../../model/system/model.ts';
 import { IntLists } from '../../properties/int-tables.ts';
 import { indexesIn, NO_PROPERTIES, type PropertySet } from '../../properties/property-set.ts';
@@ -159,12 +160,16 @@ export class Search {
 
   /** False if a system that is known to be wrong grows without end: its violation says more than a refusal would. */
   private expandSome(state: Int32Array, levelEnd: number): boolean {
+    /** Each new reaction needs them, and installing them takes longer than many a reaction does. */
+    const removeStandIns = installStandIns();
     try {
       this.expandBatch(state, levelEnd);
       return true;
     } catch (error) {
       if (error instanceof GrowsWithoutEnd && this.isWrong) return false;
       throw error;
+    } finally {
+      removeStandIns();
     }
   }
 

@@ -70,6 +70,8 @@ export class SymmetryChecks {
     const { tables } = this;
     const { party, state, event } = row;
     const image = tables.row(swap.party(party), swap.state(party, state), swap.event(event));
+    /** The test of an earlier image has compared the same two rows. */
+    if (image.number < row.number) return;
     const renamedEffect = ({ next, ops }: Row): Effect => ({
       next: swap.state(party, next),
       ops: ops.map((op) => swap.op(op)),

@@ -111,6 +111,8 @@ export class Tables {
   private readonly doubled = new Set<number>();
   private readonly cancelled = new Set<number>();
   private tornRows = 0;
+  /** A message to a role is the same event for each of its parties. */
+  private lastEvent: { readonly event: PartyEvent; readonly number: number } | undefined;
   /** By party: how many different messages were sent to it. */
   private readonly messagesTo: Int32Array;
   private readonly views: readonly (PartyView | undefined)[][];
@@ -139,7 +141,9 @@ export class Tables {
   }
 
   event(event: PartyEvent): number {
-    return this.events.number(dataText(event), () => event);
+    if (event !== this.lastEvent?.event)
+      this.lastEvent = { event, number: this.events.number(dataText(event), () => event) };
+    return this.lastEvent.number;
   }
 
   message(from: number, to: number, event: number): number {

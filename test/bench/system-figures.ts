@@ -2,7 +2,7 @@
  * Rows of `npm run bench:explore`: the whole command `verify` on a user's own system, beside Spin or another build. Each build
  * checks the example in its own folder, since a system imports the package that it lies in.
  */
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { folder } from '../bin/folder.ts';
 import { COMMAND } from '../command.ts';
@@ -40,7 +40,9 @@ const LOSSY_TWO_PHASE: Instance = {
 
 function otherBuild(release: string | undefined): Build {
   if (release === undefined) throw new Error('this row compares two builds: give --release FOLDER, a built checkout');
-  return { root: resolve(release), command: resolve(release, 'dist/bin/finality.js') };
+  const command = resolve(release, 'dist/bin/finality.js');
+  if (!existsSync(command)) throw new Error(`there is no ${command}: run \`npm run build\` in ${release}`);
+  return { root: resolve(release), command };
 }
 
 function verify({ root, command }: Build, { example, expression }: Instance, ...flags: readonly string[]): Usage {

@@ -166,7 +166,8 @@ function looksLikeSystem(path: string, text: string): boolean {
   const definesSystem = (source: string): boolean => /\b(defineSystem|withParameters)\b/.test(source);
   if (definesSystem(text)) return true;
   if (/\b(defineProtocol|defineDraft)\b/.test(text)) return false;
-  return withImported([path]).some((file) => definesSystem(textOfFile(file)));
+  const imported = withImported([path]).slice(1);
+  return imported.some((file) => definesSystem(textOfFile(file)));
 }
 
 function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'>): Parsed<SentProtocol> {
