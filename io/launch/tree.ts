@@ -55,8 +55,16 @@ export function pidsFrom(first: number): readonly number[] {
 
 const tagOf = (pid: number): Tag => Number(/^Max resident set +(\d+)/m.exec(procFile(`${pid}/limits`))?.[1]) / 1024;
 
+/** Whether a thread of the process or of a descendant runs, or waits only for a processor or a disk. */
+export const isBusy = (pid: number): boolean => withDescendants(pid).some(hasBusyThread);
+
+const threadsOf = (pid: number): readonly string[] => attempt(() => readdirSync(`/proc/${pid}/task`)) ?? [];
+
+const hasBusyThread = (pid: number): boolean =>
+  threadsOf(pid).some((thread) => /\) [RD] /.test(procFile(`${pid}/task/${thread}/stat`)));
+
 function withDescendants(pid: number): readonly number[] {
-  const threads = attempt(() => readdirSync(`/proc/${pid}/task`)) ?? [];
+  const threads = threadsOf(pid);
   const children = threads.flatMap((thread) => procFile(`${pid}/task/${thread}/children`).match(/\d+/g) ?? []);
   return [pid, ...children.map(Number).flatMap(withDescendants)];
 }

@@ -1,4 +1,9 @@
 /** The lines of the supervisor (`supervisor/calls.c`). Each is a system call that the kernel has not carried out yet. */
+import type { Socket } from 'node:net';
+import { Lines } from '../lines.ts';
+
+/** Each line gets one byte in answer. Only a `Change` can be held, and `resume` then lets it go on. */
+export const ANSWER = { goOn: '\n', hold: 'h', resume: 'r' } as const;
 
 /** `DEVICE:INODE`. */
 export type InodeId = string;
@@ -38,9 +43,29 @@ export type Call = { readonly thread: number } & (
   | { readonly kind: 'same-boot' }
 );
 
+/** A write, a resize or a change of a name in the folder of `--changes` (`supervisor/changes.c`). */
+export interface Change {
+  readonly kind: 'change';
+  /** The process whose descendants are the command. */
+  readonly supervisor: number;
+  /** The change before it was a write to the same file too, and no sync came between the two. */
+  readonly continuesWrite: boolean;
+  /** From the folder. */
+  readonly path: string;
+}
+
+/** Hands over each line of a supervisor. Its socket does not keep the harness from ending. */
+export function readLines(socket: Socket, line: (text: string) => void): void {
+  const lines = new Lines({ line, bad: () => {} });
+  socket.on('data', (chunk: Buffer) => lines.write(chunk));
+  /** A supervisor that has ended cannot be answered; its end is told by `close`. */
+  socket.on('error', () => {});
+  socket.unref();
+}
+
 const fromHex = (hex = ''): string => Buffer.from(hex, 'hex').toString('latin1');
 
-export function callIn(line: string): Call {
+export function callIn(line: string): Call | Change {
   const [kind, number, ...words] = line.split(' ');
   const thread = Number(number);
   const [first = '', second = '', third, fourth] = words;
@@ -62,6 +87,10 @@ export function callIn(line: string): Call {
     case 'name': {
       const target = third === undefined ? [] : [{ folder: third, name: fromHex(fourth) }];
       return { kind, thread, entries: [{ folder: first, name: fromHex(second) }, ...target] };
+    }
+    case 'change': {
+      const path = Buffer.from(third ?? '', 'hex').toString();
+      return { kind, supervisor: Number(first), continuesWrite: second === '1', path };
     }
     case 'sync-all':
       return { kind, thread, inode: words[0] };

@@ -5,10 +5,9 @@ import { join } from 'node:path';
 import { within } from '../clock.ts';
 import { SUPERVISIONS, type Supervision } from '../launch/supervision.ts';
 import { pidsFrom } from '../launch/tree.ts';
-import { Lines } from '../lines.ts';
 import { mountPointIn } from '../mounts.ts';
 import { bootIdFile } from './boot-id.ts';
-import { type Call, callIn } from './calls.ts';
+import { ANSWER, type Call, type Change, callIn, readLines } from './calls.ts';
 import { pathsIn } from './durable-names.ts';
 import { readable } from './inodes.ts';
 import { type Loss, type LossPlan, refuseOpenFiles, refuseOutsiders, remainsOf, shapeOf, Unseen } from './losses.ts';
@@ -22,6 +21,12 @@ export interface SyncPoint {
   readonly isFolder: boolean;
   /** A synchronous write, as with O_DSYNC. It can be held only before it. */
   readonly isWrite: boolean;
+}
+
+/** What a disk needs of a `ChangeWatch`. */
+interface Changes {
+  readonly options: readonly string[];
+  answerTo(change: Change, socket: Socket): string;
 }
 
 /** What the disk has seen since it was opened. */
@@ -47,7 +52,6 @@ export interface DiskUse {
 const DYING_MS = 30_000;
 /** A supervisor ends a moment after the last of its processes. */
 const ENDING_MS = 5_000;
-const GO_ON = '\n';
 
 function impliedNameIn({ names, root }: WatchedFolder): string | undefined {
   const implied = new Set(names.impliedInodes);
@@ -78,6 +82,8 @@ export class Disk implements Supervision {
    * by then, the sync is held, and `cut` or `kill` must follow.
    */
   isCutDue: (() => boolean) | undefined;
+  /** It decides on the changes of the processes that are started while it is set. */
+  changes: Changes | undefined;
   private cuts = 0;
   private watched: WatchedFolder | undefined;
   /** One for each supervisor that runs, with its end. */
@@ -110,7 +116,8 @@ export class Disk implements Supervision {
   }
 
   options(): readonly string[] {
-    return this.cuts === 0 ? [] : ['--boot-id', bootIdFile(this.program, this.cuts)];
+    const newBoot = this.cuts === 0 ? [] : ['--boot-id', bootIdFile(this.program, this.cuts)];
+    return [...newBoot, ...(this.changes?.options ?? [])];
   }
 
   beforeStart(): void {
@@ -122,18 +129,17 @@ export class Disk implements Supervision {
   attach(socket: Socket, isQuery = false): void {
     const queryBegan = isQuery ? this.now : undefined;
     const answer = (text: string): void => {
-      if (socket.writable && this.orDoubt(() => this.letsPass(callIn(text), queryBegan)) !== false) socket.write(GO_ON);
+      if (!socket.writable) return;
+      const call = this.orDoubt(() => callIn(text));
+      if (call?.kind === 'change') socket.write(this.changes?.answerTo(call, socket) ?? ANSWER.goOn);
+      else if (this.orDoubt(() => call && this.letsPass(call, queryBegan)) !== false) socket.write(ANSWER.goOn);
     };
     /** The supervisor sends no other line meanwhile. Two turns of the event loop include one look at every pipe. */
     const line = (text: string): void => {
       if (this.isCutDue === undefined) answer(text);
       else setImmediate(() => setImmediate(answer, text));
     };
-    const lines = new Lines({ line, bad: () => {} });
-    socket.on('data', (chunk: Buffer) => lines.write(chunk));
-    /** A supervisor that has ended cannot be answered; its end is told by `close`. */
-    socket.on('error', () => {});
-    socket.unref();
+    readLines(socket, line);
     const closed = new Promise<true>((resolve) => socket.once('close', () => resolve(true)));
     this.supervisors.set(socket, closed);
     void closed.then(() => this.supervisors.delete(socket));

@@ -28,8 +28,7 @@ static bool is_file(const Call *call, int descriptor, struct stat *file) {
   return stat_descriptor(call, descriptor, file) && S_ISREG(file->st_mode);
 }
 
-/* A name may hold any byte. `into` has room for twice its length, and one more. */
-static char *in_hex(const char *text, char *into) {
+char *in_hex(const char *text, char *into) {
   *into = 0;
   for (size_t i = 0; text[i]; i++) sprintf(into + 2 * i, "%02x", (unsigned char)text[i]);
   return into;
@@ -45,8 +44,12 @@ static bool is_synchronous_write(const Call *call, int write_flags) {
   return is_file(call, descriptor, &file) && read_descriptor_state(call, descriptor, &position, &flags) && is_synchronous(flags, write_flags);
 }
 
+bool is_foreign(const Call *call) { return call->data.arch != OWN_ARCHITECTURE || call->data.nr >= FIRST_FOREIGN_CALL; }
+
+bool sets_up_queue(const Call *call) { return call->data.nr == SYS_io_uring_setup || call->data.nr == SYS_io_setup; }
+
 bool is_sync(const Call *call) {
-  if (call->data.arch != OWN_ARCHITECTURE) return false;
+  if (is_foreign(call)) return false;
   switch (call->data.nr) {
     case SYS_fsync: case SYS_fdatasync: case SYS_msync: case SYS_sync: case SYS_syncfs: return true;
     case SYS_write: case SYS_pwrite64: case SYS_writev: case SYS_pwritev: return is_synchronous_write(call, 0);
@@ -187,10 +190,15 @@ int examine(const Call *call) {
   static bool has_reported_foreign;
   const __u64 *argument = call->data.args;
   uint64_t flags;
-  if (call->data.arch != OWN_ARCHITECTURE || call->data.nr >= FIRST_FOREIGN_CALL) {
+  if (is_foreign(call)) {
     if (!has_reported_foreign) report("foreign %u", call->pid);
     has_reported_foreign = true;
     return 0;
+  }
+  if (sets_up_queue(call)) {
+    report("refused %u", call->pid);
+    /* The answer of a kernel without them, upon which libuv and MariaDB fall back to ordinary calls. */
+    return ENOSYS;
   }
   switch (call->data.nr) {
     case SYS_fsync: case SYS_fdatasync: on_sync(call, argument[0]); break;
@@ -225,9 +233,6 @@ int examine(const Call *call) {
     case SYS_symlink: case SYS_link: on_name(call, AT_FDCWD, argument[1]); break;
     case SYS_rename: on_rename(call, AT_FDCWD, argument[0], AT_FDCWD, argument[1]); break;
 #endif
-
-    /* The answer of a kernel without them, upon which libuv and MariaDB fall back to ordinary calls. */
-    case SYS_io_uring_setup: case SYS_io_setup: report("refused %u", call->pid); return ENOSYS;
   }
   return 0;
 }

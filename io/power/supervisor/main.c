@@ -16,11 +16,17 @@ enum { CANNOT_SUPERVISE = 125, NOT_FOUND = 127, RECHECK_MS = 1 };
 #define SET_LISTENER_FLAGS _IOW('!', 4, __u64)
 #define WAKE_ON_SAME_PROCESSOR 1UL
 
+static const char USAGE[] =
+    "usage: supervisor [--boot-id FILE] [--changes FOLDER [--only-changes]] COMMAND..., with a socket as descriptor 3\n";
+
 static pid_t command;
 /* The pipe on which the stand-in waits for the command's status. */
 static int to_stand_in;
 static char children_path[64];
 static const char *boot_id_file;
+/* False with --only-changes: no power is cut, so the harness need not know what is durable. */
+static bool follows_syncs = true;
+static bool is_resume_due;
 
 static int must(int result, const char *what) {
   if (result >= 0) return result;
@@ -50,27 +56,49 @@ static void kill_all(void) {
   }
 }
 
-void report(const char *format, ...) {
+/* The harness cuts the power by closing its socket, and so does its death. */
+static char read_from_harness(void) {
+  char byte;
+  if (read(HARNESS, &byte, 1) != 1) kill_all();
+  is_resume_due |= byte == RESUME;
+  return byte;
+}
+
+char report(const char *format, ...) {
   char line[4 * PATH_MAX], answer;
   va_list values;
   va_start(values, format);
   int length = vsnprintf(line, sizeof line - 1, format, values);
   va_end(values);
   line[length++] = '\n';
-  if (write(HARNESS, line, length) != length || read(HARNESS, &answer, 1) != 1) kill_all();
+  if (write(HARNESS, line, length) != length) kill_all();
+  do answer = read_from_harness();
+  while (answer == RESUME);
+  return answer;
 }
 
 static void answer_call(const Call *call) {
-  int error = examine(call);
+  int error = follows_syncs || sets_up_queue(call) ? examine(call) : 0;
   struct seccomp_notif_resp response = {.id = call->id, .error = -error, .flags = error ? 0 : SECCOMP_USER_NOTIF_FLAG_CONTINUE};
   ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_SEND, &response);
 }
 
+static void admit_call(const Call *call) {
+  if (follows_syncs && delay_if_sync(call)) return;
+  report_delayed_syncs();
+  answer_call(call);
+}
+
 static void serve_call(void) {
   Call call = {0};
-  if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_RECV, &call) != 0 || delay_if_sync(&call)) return;
-  report_delayed_syncs();
-  answer_call(&call);
+  if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0 && !hold_if_asked(&call)) admit_call(&call);
+}
+
+static void serve_resumed_call(void) {
+  if (!is_resume_due) return;
+  is_resume_due = false;
+  Call call;
+  if (take_held_call(&call) && ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_ID_VALID, &call.id) == 0) admit_call(&call);
 }
 
 /* The sync of a thread that was killed meanwhile has never happened. */
@@ -79,21 +107,22 @@ static void serve_due_syncs(void) {
     if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_ID_VALID, &call.id) == 0) answer_call(&call);
 }
 
-/* The harness cuts the power by closing its socket, and so does its death. */
 static void serve(void) {
   sigset_t of_children;
   sigemptyset(&of_children);
   sigaddset(&of_children, SIGCHLD);
-  enum { CALLS, CUT, ENDS };
+  enum { CALLS, FROM_HARNESS, ENDS };
   struct pollfd sources[] = {{LISTENER, POLLIN, 0}, {HARNESS, POLLIN, 0}, {signalfd(-1, &of_children, 0), POLLIN, 0}};
   struct signalfd_siginfo ended;
   ioctl(LISTENER, SET_LISTENER_FLAGS, WAKE_ON_SAME_PROCESSOR);
   for (;;) {
     if (poll(sources, 3, has_delayed_sync() ? RECHECK_MS : -1) < 0) continue;
-    if (sources[CUT].revents) kill_all();
+    if (sources[FROM_HARNESS].revents) read_from_harness();
+    serve_resumed_call();
     if (sources[CALLS].revents & POLLIN) serve_call();
     else if (sources[CALLS].revents & POLLHUP) sources[CALLS].fd = -1;
     serve_due_syncs();
+    serve_resumed_call();
     if (sources[ENDS].revents && read(sources[ENDS].fd, &ended, sizeof ended) > 0) reap(WNOHANG);
   }
 }
@@ -145,7 +174,9 @@ static int stand_in(int from_supervisor) {
 
 int main(int count, char **words) {
   if (count > 2 && strcmp(words[1], "--boot-id") == 0) boot_id_file = words[2], words += 2, count -= 2;
-  if (count < 2) return fputs("usage: supervisor [--boot-id FILE] COMMAND..., with a socket as descriptor 3\n", stderr), CANNOT_SUPERVISE;
+  if (count > 2 && strcmp(words[1], "--changes") == 0) watched_folder = words[2], words += 2, count -= 2;
+  if (count > 1 && strcmp(words[1], "--only-changes") == 0) follows_syncs = false, words++, count--;
+  if (count < 2) return fputs(USAGE, stderr), CANNOT_SUPERVISE;
   /* A signal to the group is for the command alone. */
   sigset_t all, before;
   sigfillset(&all);

@@ -1,5 +1,5 @@
-/* supervisor [--boot-id FILE] COMMAND...: runs a command under a seccomp filter, and tells the harness of every system call that changes or syncs
- * a file, before the kernel carries it out. ../calls.ts reads the lines. */
+/* supervisor [--boot-id FILE] [--changes FOLDER [--only-changes]] COMMAND...: runs a command under a seccomp filter, and tells the harness
+ * of every system call that changes or syncs a file, before the kernel carries it out. ../calls.ts reads the lines. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
@@ -43,8 +43,11 @@ enum { HARNESS = 3, LISTENER = 4 };
 /* A system call whose thread waits. */
 typedef struct seccomp_notif Call;
 
-/* main.c: sends one line, and waits until the harness lets the call go on. It does not return if the power is cut. */
-void report(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* The harness answers each line with one byte, which is HOLD if a change is to wait. It may send RESUME at any later moment. */
+enum { HOLD = 'h', RESUME = 'r' };
+
+/* main.c: sends one line, and returns the answer of the harness. It does not return if the power is cut. */
+char report(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* filter.c: puts this process and all its descendants under the filter. Returns the listener, or -1 with errno. */
 int install_filter(void);
@@ -54,10 +57,23 @@ bool take_boot_id(const char *file);
 
 /* calls.c: reports the call if it matters. Returns 0 if the kernel is to carry it out, or else the error that it gets. */
 int examine(const Call *call);
+/* calls.c: whether the call is one of another architecture, which has other numbers. */
+bool is_foreign(const Call *call);
+/* calls.c: whether the call sets up a queue whose writes are no system calls. */
+bool sets_up_queue(const Call *call);
 /* calls.c: whether the call makes something durable. A write with O_DSYNC does so too. */
 bool is_sync(const Call *call);
 /* calls.c: tells the harness that this sync has begun, so that it does not count for later writes. */
 void report_waiting_sync(const Call *call);
+
+/* calls.c: a name may hold any byte. `into` has room for twice its length, and one more. */
+char *in_hex(const char *text, char *into);
+
+/* changes.c: the folder of --changes, without symbolic links, or NULL. */
+extern const char *watched_folder;
+/* changes.c: reports a call that changes the folder, and keeps it waiting if the harness says so. The harness holds one at a time. */
+bool hold_if_asked(const Call *call);
+bool take_held_call(Call *call);
 
 /* slow-syncs.c: keeps a sync waiting, and gives it back when its time has come. */
 bool delay_if_sync(const Call *call);

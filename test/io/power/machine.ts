@@ -26,12 +26,12 @@ export function supervisorPath(): string {
 export const diskAt = (folder: string): Disk => new Disk(folder, supervisorPath());
 
 /** `write(PATH, TEXT)` appends, and `sync(PATH)` syncs a file or a folder. */
-export function startPython({ folder }: Disk, lines: string): Process {
+export function startPython({ folder }: Pick<Disk, 'folder'>, lines: string): Process {
   const command = `python3 -BS -c ${shellWord(PRELUDE + lines)}`;
   return new Process({ command, kind: 'program', dataDir: folder, cwd: folder });
 }
 
-export async function runPython(disk: Disk, lines: string): Promise<void> {
+export async function runPython(disk: Pick<Disk, 'folder'>, lines: string): Promise<void> {
   const program = startPython(disk, lines);
   const { code, text } = await program.exited;
   await program.kill();

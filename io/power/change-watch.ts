@@ -1,0 +1,89 @@
+/** The changes of files in a data folder, as the supervisor reports them. A thread can be held just before one of them. */
+import { realpathSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { SUPERVISIONS, type Supervision } from '../launch/supervision.ts';
+import { ANSWER, type Call, type Change, callIn, readLines } from './calls.ts';
+import { Disk } from './disk.ts';
+
+/** A thread that waits before its change. The caller resumes it, or kills its process. */
+export interface Hold {
+  readonly change: Change;
+  resume(): void;
+}
+
+export class ChangeWatch {
+  private readonly folder: string;
+  /** Told of each change. It returns false if it holds the thread. */
+  private letsPass: (change: Change, socket: Socket) => boolean = () => true;
+
+  /**
+   * Watches every `Process` that is started with this `dataDir` from now on. `program` is the path of `supervisorProgram()`.
+   * Unless the folder is a `Disk`, no sync is delayed, and a kill loses nothing.
+   */
+  constructor(folder: string, program: string) {
+    this.folder = folder;
+    const disk = Disk.at(folder);
+    if (disk === undefined) SUPERVISIONS.set(folder, this.supervisionBy(program));
+    else disk.changes = this;
+  }
+
+  /** The supervisor's words for this watch. */
+  get options(): readonly string[] {
+    return ['--changes', realpathSync(this.folder)];
+  }
+
+  /** The byte that answers a line of the supervisor at the other end of `socket`. */
+  answerTo(change: Change, socket: Socket): string {
+    return this.letsPass(change, socket) ? ANSWER.goOn : ANSWER.hold;
+  }
+
+  /** The changes that are made while the work runs. */
+  async during(work: () => Promise<unknown>): Promise<readonly Change[]> {
+    const changes: Change[] = [];
+    this.letsPass = (change) => {
+      changes.push(change);
+      return true;
+    };
+    await work().finally(() => this.letAllPass());
+    return changes;
+  }
+
+  /** Holds the thread of the `nth` change from now on, counted from 1. Undefined if the work ends before that change. */
+  holdBefore(nth: number, work: Promise<unknown>): Promise<Hold | undefined> {
+    let count = 0;
+    const holding = new Promise<Hold>((resolve) => {
+      this.letsPass = (change, socket) => {
+        if (++count !== nth) return true;
+        resolve({
+          change,
+          resume: () => void (socket.writable && socket.write(ANSWER.resume)),
+        });
+        return false;
+      };
+    });
+    return Promise.race([holding, work.then(() => undefined)]).finally(() => this.letAllPass());
+  }
+
+  /** Later processes are not watched. */
+  close(): void {
+    const disk = Disk.at(this.folder);
+    if (disk === undefined) SUPERVISIONS.delete(this.folder);
+    else disk.changes = undefined;
+  }
+
+  private letAllPass(): void {
+    this.letsPass = () => true;
+  }
+
+  private supervisionBy(program: string): Supervision {
+    const answer = (call: Call | Change, socket: Socket): void => {
+      if (socket.writable) socket.write(call.kind === 'change' ? this.answerTo(call, socket) : ANSWER.goOn);
+    };
+    return {
+      program,
+      options: () => [...this.options, '--only-changes'],
+      beforeStart: () => {},
+      attach: (socket) => readLines(socket, (line) => answer(callIn(line), socket)),
+    };
+  }
+}
