@@ -190,6 +190,9 @@ export async function runScript(command: string, withinMs: number): Promise<Exit
   return script.exited;
 }
 
+/** The running processes that have this data folder. */
+export const processesOf = (dataDir: string): readonly number[] => findTree((tag) => dataDirs.get(tag) === dataDir);
+
 /** Kills what is left of all processes whose data folder is this one, or one below it. */
 export function killStrays(folder: string): void {
   const tags = new Set([...dataDirs].flatMap(([tag, dataDir]) => (dataDir.startsWith(folder) ? [tag] : [])));

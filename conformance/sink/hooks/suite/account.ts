@@ -1,12 +1,13 @@
 /** The orders of one account, and what they have cost it. */
-import { preciseTime } from '../../../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../../../io/could-not-run.ts';
 import type { HookName, Outcome } from '../../../../kit/sink/hooks.ts';
+import type { Breakpoints } from './breakpoints.ts';
 import type { Order } from './history.ts';
 import { withDoubt } from './judge.ts';
 import { reversalOf } from './reversals.ts';
 import { answered } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
+import { measured, type UsualCall } from './usual-call.ts';
 
 export type Write = 'reserve' | 'post' | 'release' | 'reverse';
 export const hookOf = (write: Write): HookName => (write === 'reverse' ? 'post' : write);
@@ -45,12 +46,10 @@ export class Account {
     return this.finish(hookOf(write), await this.readyFor(write));
   }
 
-  /** Makes one more plain call, and says how long it took. */
-  async timeOf(write: Write): Promise<number> {
+  /** Makes one more plain call, and measures it. */
+  async usualCall(write: Write, breakpoints?: Breakpoints): Promise<UsualCall> {
     const order = await this.readyFor(write);
-    const began = preciseTime();
-    await this.finish(hookOf(write), order);
-    return preciseTime() - began;
+    return measured(() => this.finish(hookOf(write), order), breakpoints);
   }
 
   async finish(hook: HookName, order: Order): Promise<Order> {

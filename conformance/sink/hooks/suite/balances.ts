@@ -6,22 +6,26 @@ import { sleep } from '../../../../io/clock.ts';
 import { NotReached } from '../../../../io/could-not-run.ts';
 import type { HookName } from '../../../../kit/sink/hooks.ts';
 import { Account, hookOf, type Write } from './account.ts';
+import { Breakpoints } from './breakpoints.ts';
 import { Funds, SETTLING_MS } from './funds.ts';
-import type { Order } from './history.ts';
+import { noteAnswer, type Order } from './history.ts';
 import { RULE_OF } from './judge.ts';
 import type { HooksTrial } from './trial.ts';
 
 const CROWD = 4;
+/** Of one hook. Each call that is killed uses up an order. */
+const MOST_KILLED_CALLS = 7;
 /** Shares of the time that a call takes. */
 const MOMENTS = [0.15, 0.35, 0.55, 0.7, 0.85];
 
 /** What is wrong with the balance, if anything. */
 type Gauge = () => Promise<string | undefined>;
+type Play = (orders: readonly Order[]) => Promise<unknown>;
 type Situation = readonly [blamed: Write, what: string, play: () => Promise<unknown>];
 
-function situationsOf(trial: HooksTrial, account: Account, write: Write): Situation[] {
+function situationsOf(trial: HooksTrial, account: Account, breakpoints: Breakpoints, write: Write): Situation[] {
   const hook = hookOf(write);
-  const withOrders = (count: number, play: (orders: readonly Order[]) => Promise<unknown>) => async () => {
+  const withOrders = (count: number, play: Play) => async () => {
     const orders: Order[] = [];
     while (orders.length < count) orders.push(await account.readyFor(write));
     await play(orders);
@@ -32,38 +36,63 @@ function situationsOf(trial: HooksTrial, account: Account, write: Write): Situat
     const calls = orders.flatMap((order) => Array.from({ length: CROWD }, () => trial.ask(hook, order)));
     for (const { order, outcome } of await Promise.all(calls)) await account.judgeRefusal(hook, order, outcome);
   };
+  const firstTries: Play = (orders) => Promise.all(orders.map((order) => trial.ask(hook, order).then(noteAnswer)));
+  /** The calls pile up behind one that is stopped at its first change, so they overlap however slowly they are sent. */
+  const piledUp = (play: Play) => async (orders: readonly Order[]) => {
+    const ahead = await account.readyFor(write);
+    const callAhead = () => account.finish(hook, ahead);
+    await breakpoints.overlapAt(1, callAhead, () => play(orders));
+  };
+  /** Hooks may turn calls away while another is stopped, so the retries begin only after that. */
+  const crowd: Play = async (orders) => {
+    await piledUp(firstTries)(orders);
+    await atOnce(orders);
+  };
   const twice = (between: () => unknown) =>
     withOrders(1, async (orders) => {
       await atOnce(orders);
       await between();
       for (const order of orders) await trial.ask(hook, order);
     });
-  const killedAt = (share: number) =>
-    withOrders(1, async (orders) => {
-      await trial.start();
-      const ms = share * (await account.timeOf(write));
-      const open = orders.map((order) => trial.ask(hook, order));
-      await sleep(ms);
-      await Promise.all([trial.kill(), ...open]);
-    });
-  const withKills: Situation[] = [
-    [write, `a ${write} that was repeated after a restart`, twice(() => trial.kill())],
-    ...MOMENTS.map((share): Situation => [write, `a ${write} that was killed at work`, killedAt(share)]),
-  ];
+  const restarted: Situation = [write, `a ${write} that was repeated after a restart`, twice(() => trial.kill())];
   return [
     [write, `one ${write}`, withOrders(1, atOnce)],
     [write, `a repeated ${write}`, twice(() => {})],
-    [write, `${CROWD} copies of a ${write} at once`, withOrders(1, copies)],
-    [write, `a ${write} for each of ${CROWD} keys at once`, withOrders(CROWD, atOnce)],
-    ...(trial.options.target.cannotCrash === null ? withKills : []),
+    [write, `${CROWD} copies of a ${write} at once`, withOrders(1, piledUp(copies))],
+    [write, `a ${write} for each of ${CROWD} keys at once`, withOrders(CROWD, crowd)],
+    ...(trial.options.target.cannotCrash === null ? [restarted] : []),
   ];
+}
+
+async function killsOf(
+  trial: HooksTrial,
+  account: Account,
+  breakpoints: Breakpoints,
+  write: Write,
+): Promise<readonly Situation[]> {
+  if (trial.options.target.cannotCrash !== null) return [];
+  const hook = hookOf(write);
+  const { ms, changes } = await account.usualCall(write, breakpoints);
+  const points = await breakpoints.killPointsAmong(changes, write, MOST_KILLED_CALLS);
+  const atPoint = (point: number) => (order: Order) => breakpoints.killAt(point, () => trial.ask(hook, order));
+  const atMoment = (share: number) => (order: Order) =>
+    Promise.all([trial.ask(hook, order), sleep(share * ms).then(() => trial.kill())]);
+  const kills = points.length > 0 ? points.map(atPoint) : MOMENTS.map(atMoment);
+  return kills.map((callAndKill): Situation => {
+    const play = async (): Promise<void> => {
+      const order = await account.readyFor(write);
+      await callAndKill(order);
+      await account.finish(hook, order);
+    };
+    return [write, `a ${write} that was killed at work`, play];
+  });
 }
 
 function outOfOrder(trial: HooksTrial, account: Account): Situation[] {
   const late = (ready: Write, last: HookName) => async () =>
     trial.ask('reserve', await account.finish(last, await account.readyFor(ready)));
   const overlapping = (share: number) => async () => {
-    const ms = share * (await account.timeOf('reserve'));
+    const ms = share * (await account.usualCall('reserve')).ms;
     const order = await account.readyFor('reserve');
     await Promise.all([trial.ask('reserve', order), sleep(ms).then(() => account.finish('release', order))]);
   };
@@ -104,11 +133,18 @@ export async function balances(trial: HooksTrial): Promise<void> {
     }
   };
   const writes: Write[] = canReserve ? ['reserve', 'post', 'release'] : ['post'];
-  for (const write of writes) await judge(situationsOf(trial, account, write));
+  const breakpoints = await Breakpoints.open(trial);
+  for (const write of writes) await judge(situationsOf(trial, account, breakpoints, write));
+  /** Only now is there an effect, by which the place of the books is found. */
+  for (const write of writes) await judge(await killsOf(trial, account, breakpoints, write));
   if (canReserve) await judge(outOfOrder(trial, account));
   if (!canReverse || callsProvider) return;
   /** A refund need not go back to the free funds. */
   await account.plain('reverse');
-  if (audit !== undefined || (await funds.areDue())) await judge(situationsOf(trial, account, 'reverse'));
-  else trial.warn('one reverse does not add its amount to the free funds, so what it does to balances is not seen');
+  if (audit === undefined && !(await funds.areDue())) {
+    trial.warn('one reverse does not add its amount to the free funds, so what it does to balances is not seen');
+    return;
+  }
+  await judge(situationsOf(trial, account, breakpoints, 'reverse'));
+  await judge(await killsOf(trial, account, breakpoints, 'reverse'));
 }

@@ -2,13 +2,17 @@
 
 import type { CaseRow } from '../../../../harness/case-row.ts';
 import { sleep } from '../../../../io/clock.ts';
+import { processesOf } from '../../../../io/launch/process.ts';
+import { isBusy } from '../../../../io/launch/tree.ts';
 import type { HookCall, HookName } from '../../../../kit/sink/hooks.ts';
 import { balances } from './balances.ts';
 import { acrossRestarts, faultsFor, meetFaults, meetOutage, meetSilence, unconfirmed } from './fault-cases.ts';
 import type { Order } from './history.ts';
+import { untilIdle } from './idle.ts';
 import { RULE_OF } from './judge.ts';
+import { killAtWork } from './kills.ts';
 import { otherActs } from './other-acts.ts';
-import { killAtWork, lookUpMeetsPost, releaseMeetsReserve, SLOW } from './races.ts';
+import { lookUpMeetsPost, releaseMeetsReserve, SLOW } from './races.ts';
 import { reversals } from './reversals.ts';
 import { blaming, ended, expectReleased, held } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
@@ -44,7 +48,8 @@ export const define = (id: string, title: string, needs: HooksCase['needs'], run
 
 const DAY_MS = 24 * 3_600_000;
 const WAIT_MS = 4_000;
-const TIDYING_MS = 100;
+/** Hooks have tidied up once they were found asleep so often. */
+const TIDYING_LOOKS = 6;
 const ROUNDS = 4;
 const ACTS = [
   { amount: 1, currency: 'JPY', account: 'M\u00fcller & S\u00f6hne + Co=1 %41/\u{1f600}?#' },
@@ -75,11 +80,16 @@ async function repeats(trial: HooksTrial, between: () => unknown): Promise<void>
   await expectReleased(trial, other, 'hooks/hold-left');
 }
 
+function tidiedUp({ rig }: HooksTrial): Promise<void> {
+  const processes = processesOf(rig.dataDir);
+  return untilIdle(TIDYING_LOOKS, () => processes.some(isBusy));
+}
+
 /** The mark of a release must outlast whatever comes after it, also if the hooks tidy up behind an answer. */
 async function overtake(trial: HooksTrial, between: () => unknown): Promise<void> {
   for (const earlier of [undefined, 'reserve', 'release'] as const) {
     const order = await ended(trial, trial.order(), 'release');
-    if (earlier !== undefined) await trial.call(earlier, order).then(() => sleep(TIDYING_MS));
+    if (earlier !== undefined) await trial.call(earlier, order).then(() => tidiedUp(trial));
     await between();
     await trial.call('reserve', order);
     await expectReleased(trial, order, 'hooks/overtaken');

@@ -25,7 +25,7 @@ export class Funds {
   async calibrate(): Promise<void> {
     const { trial, account } = this;
     /** Funds that others share must not be held. */
-    if (await trial.isKnownElsewhere(await account.plain('post')))
+    if ((await trial.lookUpElsewhere(await account.plain('post'))) !== 'absent')
       throw new NotApplicable('the books are not in FINALITY_DATA_DIR, and no file has "always"');
     const free = await this.measure();
     this.opening = free + account.spent;

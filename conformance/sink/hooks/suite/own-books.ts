@@ -7,6 +7,7 @@ import { timeoutSignal, within } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { MAX_OUTPUT, Process } from '../../../../io/launch/process.ts';
 import { stateIn } from '../../../../io/listing.ts';
+import { Disk } from '../../../../io/power/disk.ts';
 import { filledText, jsonIn } from '../../../../io/values.ts';
 import type { Connection } from '../../../../kit/hooks/open.ts';
 import { Routes } from '../../../../kit/hooks/routes.ts';
@@ -24,7 +25,10 @@ export type Audit = () => Promise<string | undefined>;
 const LIMIT_MS = 30_000;
 
 async function outputOf(command: string, { launchOf }: Connection, { isQuery = true } = {}): Promise<string> {
-  const process = new Process({ ...launchOf(command), answers: true, isQuery });
+  const launch = launchOf(command);
+  /** Only a cut of the power must know what these commands write. */
+  const isObserver = Disk.at(launch.dataDir ?? '') === undefined;
+  const process = new Process({ ...launch, answers: true, isQuery, isObserver });
   const exit = await within(process.exited, LIMIT_MS);
   await process.kill();
   if (process.output.stdout.length >= MAX_OUTPUT)

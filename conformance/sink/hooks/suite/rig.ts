@@ -5,7 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { refuseDaemonOfSetup } from '../../../../harness/power/run.ts';
 import type { TrialOptions } from '../../../../harness/trial.ts';
+import { killStrays } from '../../../../io/launch/process.ts';
 import { removeUnlessMounted } from '../../../../io/mounts.ts';
+import { ChangeWatch } from '../../../../io/power/change-watch.ts';
 import { type Connection, connect } from '../../../../kit/hooks/open.ts';
 import type { Source } from '../file.ts';
 import { mockedBooks } from './books.ts';
@@ -25,6 +27,7 @@ export class Rig {
   private readonly source: Source;
   readonly dataDir: string;
   private readonly power: TrialOptions['power'];
+  private changes: ChangeWatch | undefined;
 
   constructor(source: Source, { nonce = '', dataDir, power }: Pick<TrialOptions, 'nonce' | 'dataDir' | 'power'>) {
     const { file } = source;
@@ -53,8 +56,22 @@ export class Rig {
     await this.connection.start();
   }
 
-  async end(): Promise<void> {
+  /** Kills the hooks, and watches their changes from their next start on. `supervisor` is the path of that program. */
+  async watch(supervisor: string): Promise<ChangeWatch> {
+    await this.connection.kill();
+    this.changes = new ChangeWatch(this.dataDir, supervisor);
+    return this.changes;
+  }
+
+  /** Kills the hooks. Their next start is not watched. */
+  async unwatch(): Promise<void> {
+    this.changes?.close();
+    this.changes = undefined;
     await this.connection?.kill();
+  }
+
+  async end(): Promise<void> {
+    await this.unwatch();
     this.provider.close();
   }
 }
@@ -67,6 +84,7 @@ export async function inOtherRig<T>(source: Source, work: (rig: Rig) => Promise<
     return await work(rig);
   } finally {
     await rig.end();
+    killStrays(folder);
     removeUnlessMounted(folder);
   }
 }

@@ -59,7 +59,7 @@ const [PLAIN] = HOOKS_CASES;
 
 export const HOOKS = defineRole({
   name: 'hooks',
-  suite: '0.3',
+  suite: '0.4',
   cases: HOOKS_CASES,
   requirements: REQUIREMENTS,
   rules: HOOK_RULES,
@@ -92,6 +92,7 @@ export const HOOKS = defineRole({
   learnt: z.strictObject({
     sight: z.enum(SIGHTS).nullable().default(null),
     canReserve: z.boolean().default(false),
+    unseen: z.array(z.string()).readonly().default([]),
   }),
   open: (options, learnt) => new HooksTrial(options, learnt.sight),
   notApplicable: ({ needs }, trial) => needs.map((each) => NEEDS[each](trial)).find((why) => why !== null) ?? null,
@@ -111,12 +112,13 @@ export const HOOKS = defineRole({
     const checks = trial.checks.filter(({ ok, saw }) => !(ok && / answers (unknown|not now)$/.test(saw)));
     for (const { clause, ok, saw } of checks) note(clause, ok, saw, fix);
   },
-  learn: ({ sight, canReserve }) => ({ sight, canReserve }),
-  summary: ({ sight, canReserve }) => ({
+  learn: ({ sight, canReserve, unseen }) => ({ sight, canReserve, unseen: [...unseen] }),
+  summary: ({ sight, canReserve, unseen }) => ({
     profile: sight === null ? null : canReserve ? 'strict' : 'mitigation',
     limitations: [
       "the protocol: it was the sink kit's, and only the hooks were the vendor's; the result holds for them behind the kit or the sidecar",
       ...(sight === null ? [] : [UNSEEN[sight]]),
+      ...[...unseen].sort(),
       'balances that the hooks keep, if the case hooks-balance is skipped; without "always", all but the free funds',
       'compensations, if the case hooks-reverse is skipped; without the test provider, what reverse does to the books',
       WITHOUT_POWER_LOSS,

@@ -26,6 +26,8 @@ export type Sight = (typeof SIGHTS)[number];
 export interface Learnt {
   readonly sight: Sight | null;
   readonly canReserve: boolean;
+  /** What the cases could not look for, as lines under `Not seen`. */
+  readonly unseen: readonly string[];
 }
 
 /** As long as the kit waits for a hook. */
@@ -39,7 +41,7 @@ export const RECOVERY_MS = 65_000;
 const SILENT_CALLS = 3;
 const PARTIES = ['kit', 'reserve', 'post', 'release', 'lookUp', 'provider', 'reverse'] as const;
 
-const isClear = (outcome: Outcome): boolean => outcome !== 'unknown' && outcome !== 'not now';
+export const isClear = (outcome: Outcome): boolean => outcome !== 'unknown' && outcome !== 'not now';
 
 /** The call of one hook, with the keys that the kit would give it. */
 function callFor(hook: HookName, call: HookCall, canReserve: boolean): HookCall {
@@ -67,15 +69,17 @@ export class HooksTrial extends Trial {
   canReverse = false;
   /** Until then, unclear answers are no breach. */
   patientUntil = 0;
+  /** See `Learnt.unseen`. */
+  readonly unseen = new Set<string>();
+  readonly rig: Rig;
+  readonly orders: Order[] = [];
   /** When calls have failed for a fault of the provider. */
   private readonly struckAt: number[] = [];
   private silentCalls = 0;
   private openCalls = 0;
   /** Nothing may start the hooks again before their folder is rolled back. */
   private killing: Promise<void> | undefined;
-  private readonly rig: Rig;
   private events: TimelineEvent[] = [];
-  private readonly orders: Order[] = [];
   private readonly zero = preciseTime();
 
   constructor(options: TrialOptions, sight: Sight | null) {
@@ -120,11 +124,12 @@ export class HooksTrial extends Trial {
     return this.rig.audit;
   }
 
-  /** Whether hooks that start in another folder may know of this effect too. */
-  async isKnownElsewhere({ call }: Order): Promise<boolean> {
+  /** What hooks that start in another folder say of this effect. It ends those of this trial, which may have a fixed port. */
+  async lookUpElsewhere({ call }: Order): Promise<Outcome> {
     await this.rig.connection.kill();
-    const ask = ({ connection }: Rig) => hear(connection.send, 'lookUp', callFor('lookUp', call, true), TIMEOUT_MS);
-    return (await inOtherRig(this.source, ask)).outcome !== 'absent';
+    const lookUp = callFor('lookUp', call, this.canReserve);
+    const ask = ({ connection }: Rig) => hear(connection.send, 'lookUp', lookUp, TIMEOUT_MS);
+    return (await inOtherRig(this.source, ask)).outcome;
   }
 
   /** A failure shows only what follows. */

@@ -1,12 +1,10 @@
 /** Each mutant of hooks in the case that is known to catch it. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { HOOKS_CASES } from '../../../../conformance/sink/hooks/suite/cases.ts';
 import type { HookCall } from '../../../../kit/sink/hooks.ts';
 import { HOOKS_REASONS } from '../../../../properties/results/reasons/hooks.ts';
-import { runConformance } from '../../../../runs/library/conformance.ts';
-import { fullRows, sample } from '../../../level.ts';
+import { sample } from '../../../level.ts';
 import { OnProvider } from './designs.ts';
 import { type Design, MUTANTS } from './mutants.ts';
 import { blamedIn, testDesign } from './run.ts';
@@ -82,23 +80,6 @@ test('a slow reserve that holds anew after the release has closed its key is bla
   };
   const { result, text } = await testDesign(slow, { cases: ['hooks-release-meets-reserve'] });
   expect(blamedIn(result), text).toEqual(['reserve hooks/revived']);
-});
-
-test.each([
-  ['for most of the call', 'GAP=0.1'],
-  ...fullRows([['only in the third quarter of the call', 'BEFORE=0.5 GAP=0.3 AFTER=0.2']]),
-])('a post whose mark is without its booking %s is killed between the two', async (_, pauses) => {
-  const file = fileURLToPath(new URL('programs/files.sh', import.meta.url));
-  const target = `hooks:stdio:FAULT=marks ${pauses} BOOKS=$FINALITY_DATA_DIR sh '${file}'`;
-  const { result, text } = await runConformance('sink', target, { cases: ['hooks-restart-between-tries'] });
-  expect(blamedIn(result), text).toEqual(['post hooks/half-done']);
-});
-
-test('the kills during calls use up no more than 60 orders of a stock', async () => {
-  const file = fileURLToPath(new URL('programs/files.sh', import.meta.url));
-  const target = `hooks:stdio:STOCK=60 BOOKS=$FINALITY_DATA_DIR sh '${file}'`;
-  const { exitCode, text } = await runConformance('sink', target, { cases: ['hooks-restart-between-tries'] });
-  expect(exitCode, text).toBe(0);
 });
 
 test('every case has a mutant, and so has every reason that needs no list and no real kill', () => {

@@ -2,7 +2,6 @@
 import os
 import sqlite3
 import sys
-import time
 from urllib.parse import parse_qsl
 
 db = sqlite3.connect(os.environ["FINALITY_DATA_DIR"] + "/wallet.db")
@@ -25,7 +24,6 @@ def answer(hook, key, amount):
         db.execute("REPLACE INTO records VALUES (?, ?, ?)", [key, after, amount])
         if f"splits-{hook}" in sys.argv:
             db.commit()
-            time.sleep(0.2)
         if state == before or f"repeats-{hook}" in sys.argv:
             db.executemany("UPDATE totals SET total = total + ? WHERE state = ?", [(-amount, before), (amount, after)])
     return "done"

@@ -1,0 +1,22 @@
+/** Each point at which a call is stopped uses up an order, so a call with many changes is stopped only before some of them. */
+import type { Change } from '../../../../io/power/calls.ts';
+
+/** At most `most` of the points, at even distances. */
+function spread(points: readonly number[], most: number): readonly number[] {
+  if (points.length <= most) return points;
+  const places = Array.from({ length: most }, (_, index) => Math.floor(((index + 0.5) * points.length) / most));
+  return points.filter((_, place) => places.includes(place));
+}
+
+/**
+ * The numbers of at most `most` changes, counted from 1. A write that continues another is chosen last, since a database makes
+ * many of those within one transaction.
+ */
+export function chosenPoints(changes: readonly Pick<Change, 'continuesWrite'>[], most: number): readonly number[] {
+  const points = changes.map((_, index) => index + 1);
+  const continues = (point: number): boolean => changes[point - 1]?.continuesWrite === true;
+  const beginnings = points.filter((point) => !continues(point));
+  const preferred = spread(beginnings, most);
+  const others = spread(points.filter(continues), most - preferred.length);
+  return [...preferred, ...others].sort((one, other) => one - other);
+}
