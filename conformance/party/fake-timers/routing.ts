@@ -37,7 +37,7 @@ export function routeClocks(): void {
   );
   route(AbortSignal, 'timeout', timeoutSignalOn);
   route(Date, 'now', (clock) => () => clock.now);
-  route(Object.getPrototypeOf(performance), 'now', (clock) => clock.performance.now);
+  route(Object.getPrototypeOf(performance), 'now', ({ performance: fake }) => fake.now);
   route(process, 'hrtime', (clock) => clock.hrtime);
   route(process.hrtime, 'bigint', (clock) => Reflect.get(clock.hrtime, 'bigint'));
   routeDate();
