@@ -65,7 +65,8 @@ describe.each([
   test('keeps an edit of any guard', () => {
     const chart = reference();
     const names = Object.keys(chart.implementations.guards);
-    for (const name of names) chart.implementations.guards[name] = () => expect.fail(`edited ${name}`);
+    /** All charts of a role share one object of guards, and other test files use it in this process. */
+    chart.implementations.guards = Object.fromEntries(names.map((name) => [name, () => expect.fail(`edited ${name}`)]));
     const { guards } = assemble(rules, chart).machine.implementations;
     for (const name of names) expect(guards[name]).toThrow(`edited ${name}`);
   });
