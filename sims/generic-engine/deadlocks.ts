@@ -2,7 +2,9 @@
  * The end states of a search in which a party still waits. In an end state nothing happens any more, unless a fault does. This is a
  * pass over the states that a search has expanded, so it computes no new reaction.
  */
+
 import type { Rest } from '../../model/system/model.ts';
+import { ABSENT, IntMap } from '../../properties/int-tables.ts';
 import { Pace, type Pausing } from '../model-checker/pace.ts';
 import { CachedCondition, type Standings } from './conditions.ts';
 import { KEEPS } from './inboxes.ts';
@@ -22,6 +24,13 @@ export interface Deadlocks {
 /** A party that has stopped for good or with an error neither waits nor has finished. */
 type RestOrGone = Rest | 'gone';
 
+/** What a party with one node and one inbox does: it surely takes a step, it surely takes none, or that depends on the others. */
+const [MOVES_ON, STAYS, DEPENDS] = [0, 1, 2];
+
+/** Of the moves that are possible, only a timer that is not due yet has no outcome so far. It fires in the end. */
+const changesItsParty = ({ outcome, change }: Move, node: number): boolean =>
+  outcome === undefined || (outcome !== null && (outcome.node !== node || change !== KEEPS));
+
 export class EndStates {
   private readonly space: Space;
   private readonly standings: Standings;
@@ -29,6 +38,8 @@ export class EndStates {
   private readonly conditions: readonly (CachedCondition | undefined)[];
   /** By party and node. */
   private readonly rests: readonly (RestOrGone | undefined)[][];
+  /** By party, node and inbox. */
+  private readonly prospects = new IntMap();
 
   constructor(space: Space) {
     const { tables } = space.compiled;
@@ -45,17 +56,35 @@ export class EndStates {
 
   /** Steps that a bound has cut count as possible, so a state at the edge of the bounds is no end state. */
   isEnd(state: Int32Array): boolean {
-    const { nodes, moves } = this.space;
     const parties = this.standings.length;
+    for (let party = 0; party < parties; party++) if (this.prospectOf(party, state) === MOVES_ON) return false;
     for (let party = 0; party < parties; party++) {
-      const node = state[party] as number;
-      /** A partition heals. */
-      if (nodes.at(party, node).side !== 0) return false;
-      const listing = moves.list(party, node, state[parties + party] as number);
-      for (let index = 0; index < listing.count; index++)
-        if (this.isOwed(listing.moves[index] as Move, state)) return false;
+      if (this.prospectOf(party, state) !== DEPENDS) continue;
+      if (this.movesOf(party, state).some((move) => this.isOwed(move, state))) return false;
     }
     return true;
+  }
+
+  /** The moves of a party that are no faults. Where a message may be lost without a step, its arrival is not owed either. */
+  private movesOf(party: number, state: Int32Array): readonly Move[] {
+    const { moves, impliesLoss } = this.space;
+    const listing = moves.list(party, state[party] as number, state[this.standings.length + party] as number);
+    const mayNeverHappen = ({ step }: Move): boolean => step.isFault || (impliesLoss && step.kind === 'deliver');
+    return listing.moves.slice(0, listing.count).filter((move) => !mayNeverHappen(move));
+  }
+
+  private prospectOf(party: number, state: Int32Array): number {
+    const node = state[party] as number;
+    const inbox = state[this.standings.length + party] as number;
+    const known = this.prospects.get(party, node, inbox);
+    if (known !== ABSENT) return known;
+    const moves = this.movesOf(party, state);
+    const isSure = (move: Move): boolean => move.when === undefined && changesItsParty(move, node);
+    const mayAct = ({ when, outcome }: Move): boolean => when !== undefined || (outcome?.ops.length ?? 0) > 0;
+    /** A partition heals. */
+    const isCutOff = this.space.nodes.at(party, node).side !== 0;
+    const prospect = isCutOff || moves.some(isSure) ? MOVES_ON : moves.some(mayAct) ? DEPENDS : STAYS;
+    return this.prospects.set(party, node, inbox, prospect);
   }
 
   /** The parties that still wait in an end state. Idle servers do so only if no party has finished, as when a token is lost. */
@@ -82,17 +111,13 @@ export class EndStates {
     return tables.defers(party, nodes.at(party, state[party] as number).state, tables.messages.at(message).event);
   }
 
-  /** Whether a move is no fault, is possible, and does something. */
+  /** Whether a move is possible, and does something. */
   private isOwed(move: Move, state: Int32Array): boolean {
-    const { step, when, change } = move;
-    const isDelivery = step.kind === 'deliver';
-    if (step.isFault || (isDelivery && this.space.impliesLoss)) return false;
+    const { step, when, outcome } = move;
     if (when !== undefined && !when.holds(this.space.standingsOf(state, 0, this.standings))) return false;
-    /** Only a timer that is not due yet has no outcome so far. It fires in the end. */
-    if (move.outcome === undefined) return true;
-    if (move.outcome === null) return false;
-    if (move.outcome.node !== state[step.party] || change !== KEEPS) return true;
-    return move.outcome.ops.some(({ kind, what }) => kind !== SEND || this.isNews(what, state, isDelivery));
+    if (changesItsParty(move, state[step.party] as number)) return true;
+    const isDelivery = step.kind === 'deliver';
+    return outcome?.ops.some(({ kind, what }) => kind !== SEND || this.isNews(what, state, isDelivery)) === true;
   }
 
   /** Where messages stay for ever in place of being repeated, the response to one of them may have been sent before. */
