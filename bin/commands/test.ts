@@ -73,6 +73,7 @@ export function testCommand(): Command {
     .option('--as <role>', 'the role of that system which the target implements')
     .option('--max-states <n>', `a larger model is tested on seeded runs (default: ${DEFAULT_MAX_STATES})`)
     .optionsGroup('For effects:')
+    .option('--real-time', "leave the program's clock alone, so that every wait takes real time (docs/clock.md)")
     .option('--only <faults>', 'try only these faults, with commas between, such as repeat,kill-after')
     .option('--all', 'try every pair of faults, without pruning')
     .option('--contain', 'run the program in a network namespace (default: where the machine allows it)')

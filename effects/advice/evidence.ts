@@ -129,8 +129,9 @@ export function keyClashIn(all: readonly Event[]): Advice | undefined {
   return new Evidence({ events: [], all, order: call?.subject ?? null, service: undefined, said: '' }).keyClash(call);
 }
 
-/** A note of the client, the clock or any other party than the program. It means that something has interfered with the run. */
-const isNoteOfHarness = (event: Event): boolean => event.type === 'note' && event.party !== PROGRAM;
+/** A note of another party than the program, unless it only tells of a wait. It means that something has interfered with the run. */
+const isNoteOfHarness = (event: Event): boolean =>
+  event.type === 'note' && event.party !== PROGRAM && event.passedMs === undefined && event.isEndOfWait !== true;
 
 /** The call is an `abort` or an `undo`. */
 export const undoes = ({ verb }: CallEvent): boolean => isInverse(verb);

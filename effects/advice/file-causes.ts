@@ -42,6 +42,6 @@ export const FILE = {
   },
   'served/accepted': {
     cause: '{request} was {reply}, and was not carried out afterwards',
-    fix: 'if that is an event, give the provider "webhook": { "to": "POST /…" }, and the request "pending": { "status": 202 }. If it is a job, name it as "recover"; if it only takes longer, raise "limits": { "settleMs": … }',
+    fix: 'if that is an event, give the provider "webhook": { "to": "POST /…" }, and the request "pending": { "status": 202 }. If it is a job, name it as "recover"; if it only takes longer than the horizon, lengthen that by "clock"',
   },
 } as const;

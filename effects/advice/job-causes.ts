@@ -1,7 +1,7 @@
 /** The reasons that lie in how a worker handles its queue. */
 
 const IF_IT_COMES_BACK =
-  'If the job comes back after a lease or a backoff, let that pass: by "clock", or by "limits": { "repairMs": … }';
+  'If the job comes back only after the horizon, lengthen that: by "clock", or in real time by "limits": { "repairMs": … }';
 const ACKNOWLEDGE_LAST = 'remove or acknowledge a job only after its work is done, so that it is delivered again';
 
 export const JOBS = {
@@ -24,6 +24,6 @@ export const JOBS = {
   },
   'job/never-begun': {
     cause: 'no fault was injected, and the worker made no call for a job while the harness waited',
-    fix: 'check that "worker" reads the queue that the request fills. If it polls rarely, let that time pass: by "clock", or by "limits": { "repairMs": … }',
+    fix: 'check that "worker" reads the queue that the request fills. If it polls only after the horizon, lengthen that: by "clock", or in real time by "limits": { "repairMs": … }',
   },
 } as const;

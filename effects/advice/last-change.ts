@@ -188,7 +188,8 @@ function partiesAtWork(
     .filter((event) => from < timeOf(event) && timeOf(event) < to)
     .flatMap((event) => {
       if (isRestart(event)) return 'across the restart';
-      return isClockStep(event) || jobIn(event) !== undefined ? OUTSIDE_REQUESTS : [];
+      const isTimer = isClockStep(event) && event.isIdle !== true;
+      return isTimer || jobIn(event) !== undefined ? OUTSIDE_REQUESTS : [];
     });
   const stepsOfHarness = asides
     .filter((aside) => aside.kind !== 'query' && aside.from < to && from < aside.to)

@@ -57,7 +57,7 @@ const byPattern = (failure: FailureContext): Explanation =>
 
 /** A reason about single calls is too narrow if several lanes, or time, had a part in them. */
 function isDiagnosisTooNarrow(failure: FailureContext): boolean {
-  const { finding, writes, calls, events, lanes } = failure;
+  const { finding, writes, calls, events, lanes, spec } = failure;
   const { code } = finding.reason;
   if (!ABOUT_CALLS.test(code)) return false;
   const writingLanes = new Set(writes.map((call) => failure.laneOf(call)));
@@ -68,7 +68,8 @@ function isDiagnosisTooNarrow(failure: FailureContext): boolean {
     lanes.length > 1 &&
     calls.every(({ fault }) => fault === null) &&
     firstOverlap(failure) !== undefined;
-  const hasTimePassed = events.some(isDelay) || (code === 'twice/same-key' && events.some(isClockStep));
+  const mayHaveForgottenKey = code === 'twice/same-key' && spec.clock !== undefined && events.some(isClockStep);
+  const hasTimePassed = events.some(isDelay) || mayHaveForgottenKey;
   return haveSeveralLanesWritten || mayBeDueToOverlap || hasTimePassed;
 }
 

@@ -18,6 +18,8 @@ const UNSEEN_WAIT_MS = 5 * SECOND;
 const PASSING_TURNS = 4;
 /** A woken thread is usually asleep again within so long. After that, the harness leaves it the processor. */
 const SPIN_MS = 0.5;
+/** While a thread computes for long, the pauses between two looks at it grow to this. */
+const LONGEST_PAUSE_MS = 10;
 /** The servers that the harness starts. Their timers end the waits of their clients, as that of a blocking pop does. */
 const STORE = /^(postgres|mariadbd|mysqld|redis-server)\n/;
 /** No client waits for the timers of these processes, and waking them at every step would take much of a search. */
@@ -203,7 +205,8 @@ export class Followers {
       else if (preciseTime() - awakeAt > OVERDUE_MS) this.overdue.add(deadline);
       else if (!published?.wakesItself) await this.clock.waker.wake([thread]);
       if (isOver()) return false;
-      await (preciseTime() - began < SPIN_MS ? breathe() : sleep(1));
+      const waitedMs = preciseTime() - began;
+      await (waitedMs < SPIN_MS ? breathe() : sleep(Math.min(LONGEST_PAUSE_MS, 1 + waitedMs / 10)));
     }
   }
 
@@ -211,7 +214,9 @@ export class Followers {
   private noteActivity(watched: Watched): boolean {
     const activity = watched.sleep?.wakesItself ? String(watched.sleep.deadline) : `${watched.thread.usage} `;
     if (activity === watched.activity) return false;
-    Object.assign(watched, { activity, activeAtOffset: this.clock.offset, isWaitExamined: false });
+    /** One that is still on the run queue will run again, so the next look must not find it unchanged. */
+    const seen = watched.sleep?.wakesItself || watched.thread.isOffRunQueue ? activity : '';
+    Object.assign(watched, { activity: seen, activeAtOffset: this.clock.offset, isWaitExamined: false });
     return true;
   }
 

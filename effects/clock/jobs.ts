@@ -1,12 +1,10 @@
 /** The commands of a file that a scheduler would run, and whether one of them ever does anything. */
-import { readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
-import { attempt } from '../../io/launch/tree.ts';
 import { placeholdersIn } from '../../io/values.ts';
 import type { Lookups, Path } from '../file/lookups.ts';
 import { keptNamesOf, type Spec } from '../file/spec.ts';
-import { changesIn, type Event } from '../history/events.ts';
-import { reportsChangedRows } from '../history/statements.ts';
+import type { Event } from '../history/events.ts';
+import { isChange } from '../history/news.ts';
+import { changedFiles, fileStampsIn } from './turns.ts';
 
 export interface ScheduledJob {
   readonly name: string;
@@ -27,24 +25,6 @@ export function jobsOf(spec: Spec): readonly ScheduledJob[] {
     : [...actions, { name: 'recover', place: ['recover'], command: spec.recover }];
 }
 
-/** Whether a provider, a database or Redis has changed something. */
-export function isChange(event: Event): boolean {
-  if (changesIn(event).length > 0) return true;
-  const response = event.type === 'call' ? event.response : undefined;
-  if (response === undefined || response.kind === 'lost') return false;
-  const isOkWithoutCount = response.kind === 'ok' && response.rowCount === undefined;
-  return isOkWithoutCount || reportsChangedRows(response);
-}
-
-/** To read a database of SQLite changes its `-shm`. */
-function filesIn(dir: string): string {
-  const names = attempt(() => readdirSync(dir, { recursive: true, encoding: 'utf8' })) ?? [];
-  const stats = names.flatMap((name) =>
-    name.endsWith('-shm') ? [] : (attempt(() => statSync(join(dir, name))) ?? []),
-  );
-  return stats.flatMap((each) => (each.isFile() ? `${each.size} ${each.mtimeMs}` : [])).join();
-}
-
 export interface Watched {
   readonly spec: Spec;
   readonly events: readonly Event[];
@@ -56,11 +36,11 @@ export interface Watched {
 export function watchJob({ spec, events, lookups, deployment: { dir } }: Watched, command: string): () => boolean {
   const jobs = jobsOf(spec).filter((job) => job.command === command);
   if (jobs.length === 0) return () => false;
-  const [from, files] = [events.length, filesIn(dir)];
+  const [from, files] = [events.length, fileStampsIn(dir)];
   const remedy =
-    spec.clock === undefined ? 'let time pass by "clock": "2d"' : `"clock" must be longer than ${spec.clock}`;
+    spec.clock === undefined ? 'let more time pass by "clock": "2d"' : `"clock" must be longer than ${spec.clock}`;
   return () => {
-    const hasActed = events.slice(from).some(isChange) || filesIn(dir) !== files;
+    const hasActed = events.slice(from).some(isChange) || changedFiles(files, fileStampsIn(dir)).length > 0;
     for (const { name, place } of jobs) {
       const text = `the job "${name}" never changed anything that the harness sees: if it waits for an age, ${remedy}`;
       if (hasActed) lookups.find([...place, 'run']);

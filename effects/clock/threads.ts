@@ -38,6 +38,14 @@ export class Thread {
     return this.read('schedstat') || procFile(`${this.pid}/task/${this.tid}/status`);
   }
 
+  /**
+   * A thread that was preempted on its way to sleep shows the state S, although it will run again. The kernel lets `syscall` be read
+   * only once the thread has left the run queue, and says "running" if it has woken meanwhile.
+   */
+  get isOffRunQueue(): boolean {
+    return !this.read('syscall').startsWith('running');
+  }
+
   get children(): readonly number[] {
     return (this.read('children').match(/\d+ /g) ?? []).map(Number);
   }

@@ -1,39 +1,41 @@
-/** Time in one run: where the fault `time-passes` can strike, and what happens while time passes there and at the end. */
+/**
+ * What a written `clock` adds to a run: the fault `time-passes` with the points at which it can strike, and the file's scheduled jobs,
+ * which run while time passes there and at the end.
+ */
 
 import type { FaultName, FaultSchedule } from '../../harness/search/faults.ts';
 import type { Values } from '../../io/values.ts';
-import { FEW_STOPS, type Grain, JUMPS, msOf, SECOND, STOPS } from '../file/lengths.ts';
+import { nearHorizonOf } from '../file/horizon.ts';
+import { FEW_STOPS, type Grain, JUMPS, msOf, STOPS } from '../file/lengths.ts';
 import { longestDowntimeOf, longestHoldOf, retryWindowOf } from '../file/lifetimes.ts';
 import { allowed, type Effect } from '../file/spec.ts';
-import { CLOCK, changesIn, type Event, type NoteEvent, PROGRAM, type WorkerName } from '../history/events.ts';
+import { CLOCK, changesIn, type NoteEvent, PROGRAM, type WorkerName } from '../history/events.ts';
 import { isProviderWrite, parsePoint, withCompanion } from '../history/points.ts';
-import { passedIn } from '../history/time.ts';
 import type { Program } from '../sandbox/program.ts';
-import type { Followers } from './followers.ts';
-import { isChange, jobsOf, type ScheduledJob, type Watched, watchJob } from './jobs.ts';
-import { type Stretch, type Timed, Timekeeper } from './timekeeper.ts';
+import { jobsOf, type ScheduledJob, type Watched, watchJob } from './jobs.ts';
+import type { Scheduled, Scheduler, Waiter } from './scheduler.ts';
+import type { Wait as SchedulerWait, Stretch } from './stretch.ts';
 
-interface Host extends Timed, Watched {
+interface Host extends Pick<Scheduled, 'signal' | 'record' | 'pause'>, Watched {
+  readonly scheduler: Scheduler;
+  readonly grain: Grain;
   readonly schedule: FaultSchedule;
   readonly values: Values;
   readonly faults: { readonly injectedCount: number };
   readonly deployment: { readonly dir: string; readonly commands: Program[] };
-  readonly races: { releaseHeldJobs(): Promise<void> | undefined };
+  readonly races: { releaseHeldJobs(): void };
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   start(command: string, own: Readonly<Record<string, string>>, values: Values): Program;
-  inBackground(work: () => Promise<void>): Promise<void>;
   killCaller(worker: WorkerName | undefined): Promise<void>;
 }
+
+type Hooks = Pick<SchedulerWait, 'isOver' | 'atRest' | 'nextStopMs' | 'grain'>;
 
 /** At a call or statement, time passes before it arrives, before its answer does, or after a kill in place of the answer. */
 export const WAITS = ['a slow request', 'a slow reply', 'downtime'] as const;
 export type Wait = (typeof WAITS)[number] | 'a slow customer' | 'a slow delivery' | 'a late repeat' | 'a pause';
 
-/** What a program does within this time of its last answer gets all faults. Later, only its writes to providers do. */
-export const SOON_MS = 6 * SECOND;
-
 export class Time {
-  readonly keeper: Timekeeper;
   /** The file's `clock`. */
   readonly length: number;
   /** Of the fault, once it has struck. */
@@ -44,27 +46,25 @@ export class Time {
   downtime: Promise<void> | undefined;
   /** The form in which the fault has struck. */
   wait: Wait | undefined;
-  /** The time at the end of the run has begun to pass. */
-  isRunningOut = false;
   private readonly run: Host;
   private readonly offered = new Set<string>();
-  private readonly seen = new Set<string>();
   private readonly started: Program[] = [];
   private readonly stops: readonly number[];
-  private passages = 0;
-  private repairs = 0;
+  /** The stretches that are under way, each with the time from which on its statements get no faults. */
+  private readonly passages = new Map<Stretch, number>();
+  /** The scheduled job that has just been started, until the program is at rest again. */
+  private startedJob: ScheduledJob | undefined;
   private passed = 0;
 
-  constructor(run: Host, followers: Followers, grain: Grain) {
+  constructor(run: Host) {
     this.run = run;
-    this.keeper = new Timekeeper(run, followers, grain);
-    this.keeper.hasSkipped = jobsOf(run.spec).length > 0;
-    this.stops = grain === 'coarse' ? FEW_STOPS : STOPS;
+    if (jobsOf(run.spec).length > 0) run.scheduler.firstSkipAt = 0;
+    this.stops = run.grain === 'coarse' ? FEW_STOPS : STOPS;
     this.length = msOf(run.spec.clock ?? '');
   }
 
   get isPassing(): boolean {
-    return this.passages > 0;
+    return this.passages.size > 0;
   }
 
   /** A key may be forgotten by now, so a careful client does not repeat its request. */
@@ -72,9 +72,14 @@ export class Time {
     return this.passed > retryWindowOf(this.run.spec);
   }
 
-  /** How often a poller asks depends on the steps of the clock, so no schedule can name one of its calls. */
+  /**
+   * How often a poller asks in a jump depends on the steps of the clock, so no schedule can name one of its calls. Writes to
+   * providers stay fault points, unless `recover` sends them.
+   */
   spares(point: string): boolean {
-    return this.isPassing && (this.repairs > 0 || !isProviderWrite(parsePoint(point).place));
+    if (this.startedJob?.place[0] === 'recover') return true;
+    const isInJump = [...this.passages].some(([{ passedMs }, sparedFromMs]) => passedMs >= sparedFromMs);
+    return (isInJump || this.startedJob !== undefined) && !isProviderWrite(parsePoint(point).place);
   }
 
   /** A schedule has the fault at most once. */
@@ -96,24 +101,22 @@ export class Time {
 
   /** Holds a call during the jump, or until its caller `isGone`. */
   hold(what: string, isGone?: () => boolean, most = Infinity): Promise<void> {
-    const holdMs = longestHoldOf(this.run.spec);
-    return this.keeper.holding(() =>
-      this.jump(`holds ${what}`, Math.min(most, holdMs), { ...(isGone && { isOver: isGone }) }),
-    );
+    const holdMs = Math.min(most, longestHoldOf(this.run.spec));
+    return this.run.scheduler.holding((waiter) => this.jump(`holds ${what}`, holdMs, { isOver: isGone }, waiter));
   }
 
   /** Kills the server or that worker, which stays down during the jump. `hangUp` ends its call, which may hold a lock. */
   crash(hangUp: () => void, worker?: WorkerName): Promise<void> {
     const most = longestDowntimeOf(this.run.spec);
-    this.downtime = this.keeper.holding(async () => {
+    this.downtime = this.run.scheduler.holding(async (waiter) => {
       await this.run.killCaller(worker);
       hangUp();
-      await this.jump(`keeps the ${worker ?? PROGRAM} down`, most);
+      await this.jump(`keeps the ${worker ?? PROGRAM} down`, most, {}, waiter);
     });
     return this.downtime;
   }
 
-  async jump(why: string, most = Infinity, hooks: Pick<Stretch, 'isOver' | 'afterStep'> = {}): Promise<void> {
+  async jump(why: string, most = Infinity, hooks: Hooks = {}, waiter: Waiter = this.run.scheduler): Promise<void> {
     const { run } = this;
     const ms = Math.min(run.schedule.find((step) => step.ms !== undefined)?.ms ?? Infinity, this.length, most);
     const isFirst = this.jumpMs === undefined;
@@ -121,79 +124,80 @@ export class Time {
     const delay: NoteEvent = { type: 'note', kind: 'other', party: CLOCK, text: why, delayMs: 0 };
     run.record(delay);
     /** From now on no job is held for a response, and that must not depend on whether it has begun already. */
-    const released = run.races.releaseHeldJobs();
-    if (released !== undefined) await released;
-    const { passed, turn } = await this.pass(ms, hooks);
+    run.races.releaseHeldJobs();
+    const { passed, turn } = await this.pass(ms, hooks, waiter);
     delay.delayMs = passed;
     if (!isFirst) return;
     this.turnMs = passed < ms || hooks.isOver?.() === true ? passed : turn;
     this.jumpMs = Math.min(ms, JUMPS.find((each) => each >= passed) ?? ms);
   }
 
-  /** Before the verdict, `clock` passes. `tend` starts what has crashed, and delivers webhooks. */
-  finish(tend: () => Promise<void>): Promise<void> {
-    return this.run.inBackground(async () => {
-      await this.keeper.rest(0);
-      this.isRunningOut = true;
-      await this.pass(this.length, { afterStep: tend });
-      const running = this.started.filter(({ exit }) => exit === undefined);
-      const over = Promise.all(running.map(({ exited }) => exited));
-      if (running.length > 0)
-        await this.keeper.hurrying(Promise.race([over, this.run.pause(this.run.spec.limits.runMs)]), this.length);
-    });
+  /** Lets the horizon pass, and then waits for the scheduled jobs that are still running. */
+  async finish(horizonMs: number, hooks: Hooks): Promise<void> {
+    const { run } = this;
+    await this.pass(horizonMs, hooks, run.scheduler, nearHorizonOf(run.spec));
+    const running = this.started.filter(({ exit }) => exit === undefined);
+    if (running.length === 0) return;
+    const over = Promise.all(running.map(({ exited }) => exited));
+    await run.scheduler.awaiting(Promise.race([over, run.pause(run.spec.limits.runMs)]), horizonMs);
   }
 
-  async pass(ms: number, hooks: Pick<Stretch, 'isOver' | 'afterStep'> = {}) {
-    const { run, keeper } = this;
-    const [running, before] = [new Map<string, Program>(), this.passed];
-    const jobs = new Map(jobsOf(run.spec).map((job) => [job.command, job]));
+  /** Returns how much has passed, and how much of that had when a provider last changed. */
+  async pass(
+    ms: number,
+    hooks: Hooks = {},
+    waiter: Waiter = this.run.scheduler,
+    sparedFromMs = 0,
+  ): Promise<{ readonly passed: number; readonly turn: number | undefined }> {
+    const { run } = this;
+    const before = this.passed;
+    const running = new Map<string, Program>();
+    const jobs = [...new Map(jobsOf(run.spec).map((job) => [job.command, job])).values()];
+    const stops = [...this.stops.filter((each) => each < ms), ms];
     let turn: number | undefined;
-    let from = 0;
-    const afterStep = async (hasActed = false) => {
-      this.passed = Math.max(this.passed, before + stretch.passed);
-      await hooks.afterStep?.();
-      const events = run.events.slice(from);
-      if (events.some((each) => each.type === 'late' || changesIn(each).length > 0)) turn = stretch.passed;
-      if (events.filter((each) => this.isNews(each)).length === 0 && !hasActed)
-        for (const each of events) if (passedIn(each) === 0) each.isIdle = true;
-      from = run.events.length;
+    let reviewedCount: number | undefined;
+    const afterWork = async (stretch: Stretch, hasActed: boolean) => {
+      await hooks.atRest?.(stretch);
+      const events = run.events.slice(reviewedCount ?? run.events.length);
+      if (events.some((each) => each.type === 'late' || changesIn(each).length > 0)) turn = stretch.passedMs;
+      reviewedCount = run.events.length;
+      stretch.reviewAndHidePolls(hasActed);
     };
-    const stretch: Stretch = { ...hooks, passed: 0, held: keeper.held, stirs: [], afterStep };
-    await keeper.rest(stretch.held);
-    from = run.events.length;
-    this.passages++;
-    try {
-      for (const stop of [...this.stops.filter((each) => each < ms), ms]) {
-        await keeper.pass(stretch, stop);
-        if (stretch.passed < stop) break;
-        for (const job of jobs.values()) await afterStep(await this.runJob(job, running, stretch.held));
-      }
-    } finally {
-      this.passages--;
-    }
-    return { passed: stretch.passed, turn };
-  }
-
-  private isNews(event: Event): boolean {
-    if (event.type !== 'call') return event.type === 'late' || event.kind !== 'other';
-    const isFirst = this.seen.size < this.seen.add(`${event.label} ${event.reply}`).size;
-    if (event.isStatement === true) return isFirst && isChange(event);
-    return event.from !== PROGRAM || event.fault !== null || isChange(event) || (isFirst && event.verb !== null);
+    const atRest = async (stretch: Stretch) => {
+      this.passages.set(stretch, sparedFromMs);
+      this.passed = Math.max(this.passed, before + stretch.passedMs);
+      await afterWork(stretch, false);
+      if (stretch.passedMs < (stops[0] ?? Infinity)) return;
+      stops.shift();
+      for (const job of jobs) await afterWork(stretch, await this.runJob(job, running, waiter));
+    };
+    const nextStopMs = () => Math.min(stops[0] ?? Infinity, hooks.nextStopMs?.() ?? Infinity);
+    const stretch = await waiter.advance({
+      grain: run.grain,
+      ...hooks,
+      mostMs: ms,
+      shown: 'always',
+      atRest,
+      nextStopMs,
+    });
+    this.passages.delete(stretch);
+    return { passed: stretch.passedMs, turn };
   }
 
   /** A job that sleeps, or waits for a lock, goes on while time passes. One that fails has its next turn. True if it has acted. */
-  private async runJob({ name, place, command }: ScheduledJob, running: Map<string, Program>, held: number) {
+  private async runJob(job: ScheduledJob, running: Map<string, Program>, waiter: Waiter): Promise<boolean> {
     const { run } = this;
+    const { name, place, command } = job;
     if (run.signal.aborted || (running.has(command) && running.get(command)?.process.exit === undefined)) return false;
-    const [hasActed, isRepair] = [watchJob(run, command), place[0] === 'recover'];
+    const hasActed = watchJob(run, command);
     run.record({ type: 'note', kind: 'other', party: PROGRAM, job: name, text: `runs its job "${name}"` });
-    const program = run.start(command, isRepair ? {} : (run.spec.server?.env ?? {}), run.values);
+    const program = run.start(command, place[0] === 'recover' ? {} : (run.spec.server?.env ?? {}), run.values);
     program.process.child.stdin?.end();
     for (const list of [this.started, run.deployment.commands]) list.push(program);
     running.set(command, program);
-    this.repairs += Number(isRepair);
-    await this.keeper.rest(held);
-    this.repairs -= Number(isRepair);
+    this.startedJob = job;
+    await waiter.advance({ mostMs: 0 });
+    this.startedJob = undefined;
     return hasActed();
   }
 }

@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import type { FaultName } from '../../harness/search/faults.ts';
 import type { Point } from '../../harness/search/tree.ts';
 import type { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Scheduler } from '../clock/scheduler.ts';
 import type { Time } from '../clock/time.ts';
 import type { Lookups } from '../file/lookups.ts';
 import type { Spec } from '../file/spec.ts';
@@ -19,6 +20,7 @@ export interface Host {
   readonly lookups: Lookups;
   readonly root: { readonly points: readonly Point[] } | undefined;
   readonly incarnation: number;
+  readonly scheduler: Scheduler;
   readonly time: Time | undefined;
   readonly phase: Phase | undefined;
   /** Faults are being tried. */

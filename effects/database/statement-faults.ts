@@ -66,7 +66,7 @@ export async function passStatement(
   if (isIgnored || !(isRecorded || mayBeRoutine)) return void (await statement.send(true));
 
   const asSent = { incarnation: host.incarnation, phase: host.phase, sentAt: preciseTime() };
-  const named = await (host.time?.keeper.holding(() => nameIt(host)) ?? nameIt(host));
+  const named = await host.scheduler.holding(() => nameIt(host));
   const event = { ...statementEvent(passing, named, statement.isInTransaction), ...asSent };
   if (isRecorded) await recordAndSend(passing, named, event);
   else noteResponse(event, await statement.send(true));

@@ -3,14 +3,13 @@
  * 1. A customer takes the steps of `given` and the actions that must come first, without faults.
  * 2. The customer sends the tested action. Its request and the program's calls get the faults of the schedule. One such fault is a
  *    concurrent request, which `meeting.ts` sends; it is called a *rival* if it is sent while a call is held.
- * 3. The program gets time for its background work, which may get faults too. Then the file's `clock` passes, if it has one.
+ * 3. The program gets time for its background work, which may get faults too. Then the horizon passes.
  * 4. Late calls arrive, `recover` runs, and the books are read.
  */
 import { preciseTime } from '../../io/clock.ts';
 import { check, type Violation } from '../check/check.ts';
-import { SOON_MS } from '../clock/time.ts';
 import type { Action, Effect } from '../file/spec.ts';
-import { type CallEvent, CLIENT, callsIn, type WorkerName } from '../history/events.ts';
+import { type CallEvent, callsIn, type WorkerName } from '../history/events.ts';
 import type { Snapshot } from '../history/history.ts';
 import type { Sighting } from '../history/records.ts';
 import { timeOf } from '../history/time.ts';
@@ -23,12 +22,11 @@ import { type Attempt, ClientPool } from './client-pool.ts';
 import { mayRepeat } from './concurrent-requests.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
 import type { Scope } from './fault-points.ts';
-import { mayRepairInBackground, needsIdleReading, takeIdleReading } from './idle-reading.ts';
 import { Meeting } from './meeting.ts';
 import { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
 import { Session } from './session.ts';
-import { deliverLateCalls, letTimePass, recover } from './settling.ts';
+import { deliverLateCalls, recover } from './settling.ts';
 
 export class ActionDriver implements Driver {
   private readonly context: RunContext;
@@ -44,7 +42,12 @@ export class ActionDriver implements Driver {
 
   constructor(context: RunContext, clientOf: ClientOf, action: Action) {
     this.context = context;
-    this.session = new Session(context, clientOf, () => this.recordedWithReading());
+    this.session = new Session(context, clientOf, {
+      recorded: () => this.recorded(),
+      read: (moment) => this.snapshot(moment),
+      keep: (snapshot) => void this.snapshots.push(snapshot),
+      isKeepingBack: () => this.clients.isBuyerAway,
+    });
     this.records = new RecordReader(this.session);
     this.clients = new ClientPool(this.session, this.records);
     this.tested = this.clients.newAttempt(this.clients.first, action);
@@ -66,18 +69,13 @@ export class ActionDriver implements Driver {
   async run(): Promise<Recording> {
     const { context, clients, tested, meeting } = this;
     await this.session.process.ensureRunning();
-    /** Such an action is refused once the job that it cancels is done, so the worker must not begin that job. */
-    const cancelsPendingJob = context.earlyActions.includes(tested.effect.name);
-    const scope = await (cancelsPendingJob
-      ? context.races.withWorkerPaused(() => this.prepareAndSend())
-      : this.prepareAndSend());
+    const scope = await this.prepareAndSend();
+    context.races.resumeWorker();
     await context.faults.within(scope, async () => {
       await clients.letBuyersReturn();
       await this.watchBackgroundWork();
-      if (context.time !== undefined) await this.runClockOut();
     });
     await deliverLateCalls(context);
-    if (context.time === undefined) await this.awaitRepair();
     await recover(context);
     this.snapshots.push(await this.snapshot('end'));
     await context.tracer?.look();
@@ -145,19 +143,26 @@ export class ActionDriver implements Driver {
    * server without a worker makes no effect then, they are only its housekeeping, and are marked as `spared`.
    */
   private async watchBackgroundWork(): Promise<void> {
-    const { context } = this;
-    const { points } = context.faults.injector;
+    const { context, session } = this;
+    const { faults, time } = context;
+    const { points } = faults.injector;
     const [firstPoint, respondedAt] = [points.length, preciseTime()];
-    if (needsIdleReading(context)) {
-      await this.awaitBackgroundWork(0);
-      const read = (moment: Snapshot['moment']) => this.snapshot(moment);
-      /** This is asked again, since the fault `time-passes` may have been injected during the wait. */
-      if (needsIdleReading(context))
-        this.snapshots.push(...(await takeIdleReading(this.session, read, () => this.recorded())));
+    await this.awaitBackgroundWork();
+    const beforeDowntime = points.slice(firstPoint);
+    /** The fault `time-passes` may kill the server after its response, and keep it down. No call is open that must be hung up. */
+    if (context.target !== undefined && time?.at('answer', ['downtime'], this.tested.effect)) {
+      await time.crash(() => {});
+      await session.process.ensureRunning();
     }
-    await this.awaitBackgroundWork(SOON_MS);
+    const firstPointOfHorizon = points.length;
+    if (!context.isHurried || (await faults.within(null, () => this.violationsNow())).length > 0) {
+      if (context.isHurried) await session.process.awaitIdle();
+      await session.background.passHorizon();
+      /** A rival may have met a late job. */
+      await faults.within(null, () => this.finishMeeting());
+    }
     if (context.spec.worker === undefined && !this.hasMadeEffectSince(respondedAt))
-      this.spared = [firstPoint, context.time === undefined ? Infinity : points.length];
+      this.spared = [...beforeDowntime, ...points.slice(firstPointOfHorizon)].map(({ id }) => id);
   }
 
   /** Whether a call has changed something at a provider after that time, or all writes to some book came after it. */
@@ -175,7 +180,7 @@ export class ActionDriver implements Driver {
    * Waits for webhooks, the worker and the server. A rival may be sent during this wait; it is then finished, and the wait
    * repeated.
    */
-  private async awaitBackgroundWork(leastMs: number): Promise<void> {
+  private async awaitBackgroundWork(): Promise<void> {
     const { context, session, clients, meeting } = this;
     do {
       if (meeting.unfinished !== undefined) {
@@ -186,49 +191,18 @@ export class ActionDriver implements Driver {
       clients.acting = clients.customers;
       await session.deliveries.drain();
       await session.awaitWorker();
-      /** Without a clock, the wait for a worker has already lasted until the program was idle. */
-      const isKnownToBeIdle = context.spec.worker !== undefined && context.time === undefined;
-      await (context.isHurried || isKnownToBeIdle
-        ? session.process.ensureRunning()
-        : session.process.awaitIdle(leastMs));
+      const hasSettled = context.isHurried || context.spec.worker !== undefined;
+      await (hasSettled ? session.process.ensureRunning() : session.process.awaitIdle());
       await meeting.rivalEnded;
     } while (meeting.unfinished !== undefined);
   }
 
-  /** Lets the file's `clock` pass. A hold may expire then, so a snapshot first shows whether it was there. */
-  private async runClockOut(): Promise<void> {
-    const { context, session } = this;
-    const { time, faults } = context;
-    const hasHolds = this.clients.attempts.some(({ effect }) => [...effect.claims.values()].includes('held'));
-    if (hasHolds) this.snapshots.push(await faults.within(null, () => this.snapshot('before-clock')));
-    /** The fault `time-passes` may kill the server after its response, and keep it down. No call is open that must be hung up. */
-    if (context.target !== undefined && time?.at('answer', ['downtime'], this.tested.effect)) {
-      await time.crash(() => {});
-      await session.process.ensureRunning();
-    }
-    if (context.isHurried && (await faults.within(null, () => this.violationsNow())).length === 0) return;
-    await letTimePass(context, session.deliveries.tend);
-    await faults.within(null, () => this.awaitBackgroundWork(SOON_MS));
-  }
-
-  /**
-   * A server that works in the background may be slow, or take up its work only after a pause. So it gets `limits.repairMs` to
-   * repair what the checker finds. A second effect (SAGA-DOUBLE) is not waited for.
-   */
-  private async awaitRepair(): Promise<void> {
-    const { context } = this;
-    const { repairMs } = context.spec.limits;
-    if (context.spec.worker !== undefined) return this.session.awaitWorker();
-    /** A hurried run has skipped the usual wait for an idle server. If it has a violation, it makes up for that wait once. */
-    if (!mayRepairInBackground(context) && !context.isHurried) return;
-    const deadline = preciseTime() + repairMs;
-    while ((await this.violationsNow()).some(({ rule }) => rule !== 'SAGA-DOUBLE')) {
-      if (preciseTime() > deadline)
-        return context.log.note(CLIENT, `waits ${repairMs} ms (limits.repairMs) for a repair`);
-      await this.session.process.awaitIdle();
-      await deliverLateCalls(context);
-      if (context.isHurried) return;
-    }
+  private async finishMeeting(): Promise<void> {
+    const { meeting, session } = this;
+    await meeting.rivalEnded;
+    if (meeting.unfinished === undefined) return;
+    await this.awaitBackgroundWork();
+    await session.background.passNearHorizon();
   }
 
   /** Whether the books still have all that was acknowledged. */

@@ -10,6 +10,7 @@ import { allowed, isFirst, routeOf, type WritingVerb } from '../file/spec.ts';
 import type { Outcome } from '../history/events.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
 import type { Session } from './session.ts';
+import { holdForRival } from './short-waits.ts';
 import { cutPowerAfter } from './sync-points.ts';
 
 /** The client's faults for a server. The one that is left out is for scripts. */
@@ -30,8 +31,6 @@ export interface Step {
   isIntact(): Promise<boolean>;
 }
 
-/** How long a call to the provider is held for a second request to overtake it. */
-const OVERTAKE_MS = 300;
 /** Long enough for a request to be read, and too short for most to be answered. */
 const MOMENT_MS = 1;
 /** How much longer a provider holds its response after the client has hung up or killed the server. */
@@ -84,7 +83,8 @@ export async function together(
     });
     const sent = meanwhile?.().catch(() => {});
     if (sent !== undefined) sentMeanwhile.push(sent);
-    await Promise.race([secondCall, context.pause(OVERTAKE_MS), ...sentMeanwhile]);
+    const names = requests.map(([{ effect }]) => effect.name);
+    await holdForRival(context, Promise.race([secondCall, ...sentMeanwhile]), ...names);
   };
   const responses = Promise.all(sends.map((send) => send().answer));
   await context.provider.gated(gate, context.until(responses));
@@ -111,8 +111,10 @@ async function sendAndInterrupt(
   // The provider waits for the interruption, or on a busy machine it would answer a program that is still being killed.
   const gate = async () => {
     noteProviderCalled();
-    await interrupted;
-    await context.pause(AFTER_INTERRUPTION_MS);
+    await context.scheduler.holding(async (waiter) => {
+      await interrupted;
+      await waiter.advance({ mostMs: AFTER_INTERRUPTION_MS, mayEndRestless: true });
+    });
   };
   try {
     const rightMoment = hasProvider ? providerCalled : context.pause(MOMENT_MS);

@@ -9,16 +9,17 @@ import { preciseTime } from '../../io/clock.ts';
 import { actionsBefore, isReturnPage, undoesAction } from '../file/flows.ts';
 import { type Action, allowed, isFirst } from '../file/spec.ts';
 import { CLIENT, changesIn, type State } from '../history/events.ts';
+import { gapBefore } from '../history/gaps.ts';
 import type { Operation, Order } from '../history/history.ts';
 import type { Thing } from '../provider/ledger.ts';
 import type { Call, Request } from '../provider/request.ts';
 import { type ClientOrder, orderOf } from './client-order.ts';
 import { Customer } from './customer.ts';
 import { isPossible, take } from './queries.ts';
-import { awaitQuiet } from './quiet.ts';
 import type { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
 import type { Session } from './session.ts';
+import { settle } from './short-waits.ts';
 
 /** One action of one customer, with all its tries. It becomes an `Operation` of the history once it is sent. */
 export interface Attempt extends ClientOrder {
@@ -139,24 +140,41 @@ export class ClientPool {
   }
 
   /**
-   * Takes the actions and steps that must come before this action. Returns false if one of those actions does not succeed.
-   * `late` may name one of them, whose webhooks are then withheld.
+   * Takes the actions and steps that must come before this action, each after its gap. Returns false if one of those actions does
+   * not succeed. `late` may name one of them, whose webhooks are then withheld.
    */
-  async takePrerequisites(customer: Customer, action: Action, late?: Action): Promise<boolean> {
+  async prepareFor(customer: Customer, action: Action, late?: Action): Promise<boolean> {
+    if (!(await this.takeEarlierActions(customer, action, late))) return false;
+    await this.awaitGap(action);
+    await this.takeSteps(customer, action);
+    return true;
+  }
+
+  /** The same without the last gap, for an action that is sent as a rival at a given moment. */
+  async prepareAtOnceFor(customer: Customer, action: Action): Promise<void> {
+    if (await this.takeEarlierActions(customer, action)) await this.takeSteps(customer, action);
+  }
+
+  /** The job that runs in the gap may be to blame for a violation, so its statements are recorded. */
+  private awaitGap({ name }: Action): Promise<void> {
+    return this.context.log.recordingStatements(() => this.session.background.awaitGap(name));
+  }
+
+  private async takeEarlierActions(customer: Customer, action: Action, late?: Action): Promise<boolean> {
     for (const earlier of actionsBefore(action, this.context.spec)) {
       if (this.attemptsOf(customer, earlier).length > 0) continue;
+      await this.awaitGap(earlier);
       await this.takeSteps(customer, earlier);
       if (!(await this.takeAhead(customer, earlier, this.timingOf(earlier, action, late)))) return false;
     }
     if (action.unpaid === true) this.lookUpUnpaidPage(action);
-    await this.takeSteps(customer, action);
     return true;
   }
 
   /** How `earlier` must be taken, so that `action` can follow it. */
   private timingOf(earlier: Action, action: Action, late: Action | undefined): Timing {
-    const { spec, earlyActions } = this.context;
-    const isCancelledWhilePending = earlyActions.includes(action.name) && undoesAction(action, earlier);
+    const { spec, gaps } = this.context;
+    const isCancelledWhilePending = gapBefore(action.name, gaps) === 'pending' && undoesAction(action, earlier);
     if (isCancelledWhilePending) return 'pending';
     if (earlier === late) return 'late';
     const needsItUnpaid = (each: Action) => each.unpaid === true && actionsBefore(each, spec).includes(earlier);
@@ -175,9 +193,11 @@ export class ClientPool {
    * may be to blame.
    */
   async takeAhead(customer: Customer, action: Action, timing: Timing): Promise<boolean> {
-    const { log, provider } = this.context;
+    const { log, provider, races } = this.context;
     const isLate = timing === 'late';
     const isSentAhead = timing === 'pending';
+    /** The next action is refused once this one's job is done, so the worker must not begin that job. */
+    if (isSentAhead) races.pauseWorker();
     const attempt = Object.assign(this.newAttempt(customer, action), {
       hasLateWebhooks: isLate,
       isLeft: isLate,
@@ -253,23 +273,37 @@ export class ClientPool {
   async letBuyersReturn(): Promise<void> {
     const { spec, provider, faults, log } = this.context;
     provider.pages.letCustomersPay();
-    const newPayments = provider.pages.paid.filter((payment) => !this.paymentsWithReturnDecided.has(payment));
-    for (const payment of newPayments) {
+    for (const payment of this.newPayments) {
       this.paymentsWithReturnDecided.add(payment);
-      const { effect, subject, state, call } = payment;
-      const buyer = this.customers.find(({ name }) => name === subject);
-      const hasWebhook = spec.services.some(({ name, webhook }) => name === call.effect.at && webhook !== undefined);
-      if (buyer === undefined || hasWebhook) continue;
-      const page = this.returnPageFor(buyer, effect, state);
-      if (page === undefined) continue;
+      const { buyer, page } = this.returnAfter(payment) ?? {};
+      if (buyer === undefined || page === undefined) continue;
       if (faults.offer(page.name, allowed(['never-returns'], spec, page)) !== undefined) {
         log.noteInjection('never-returns', `the buyer has paid, and never sends ${page.name}`);
         continue;
       }
+      await this.awaitGap(page);
       await faults.within(null, async () => {
         if (await isPossible(this.takeSteps(buyer, page))) await this.takeAhead(buyer, page, 'in time');
       });
     }
+  }
+
+  /** Until a buyer has returned, the program may know nothing of the payment. */
+  get isBuyerAway(): boolean {
+    return this.newPayments.some((payment) => this.returnAfter(payment) !== undefined);
+  }
+
+  private get newPayments(): readonly Thing[] {
+    return this.context.provider.pages.paid.filter((payment) => !this.paymentsWithReturnDecided.has(payment));
+  }
+
+  /** Undefined if a webhook tells the program of the payment, or if its buyer has no return page to send. */
+  private returnAfter({ effect, subject, state, call }: Thing): { buyer: Customer; page: Action } | undefined {
+    const { services } = this.context.spec;
+    const buyer = this.customers.find(({ name }) => name === subject);
+    const hasWebhook = services.some(({ name, webhook }) => name === call.effect.at && webhook !== undefined);
+    const page = buyer === undefined || hasWebhook ? undefined : this.returnPageFor(buyer, effect, state);
+    return buyer && page && { buyer, page };
   }
 
   /** The return page that this buyer can send next. */
@@ -312,7 +346,7 @@ export class ClientPool {
     const { context, session } = this;
     const isBooked = await context.faults.within(null, async () => {
       await session.process.ensureRunning();
-      await awaitQuiet(context);
+      await settle(context);
       return this.records.isBooked(attempt.effect, attempt.customer);
     });
     context.log.note(CLIENT, `${isBooked ? 'finds' : 'does not find'} ${attempt.effect.name} in the books`);

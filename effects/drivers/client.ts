@@ -154,7 +154,7 @@ export class HttpPort {
     onData?: (soFar: string) => void,
   ): Promise<() => Sending<HttpReply>> {
     const { context, url } = this;
-    const socket = await this.socket();
+    const socket = await context.scheduler.holding(() => this.socket());
     if (socket === undefined) return () => ({ answer: Promise.resolve(NO_HTTP_REPLY), hangUp: () => {} });
     const body = encodedBody(payload);
     const headers = {

@@ -7,15 +7,13 @@ import { watchJob } from '../clock/jobs.ts';
 import { type Answer, type ClientOf, type Message, NO_ANSWER, type Sending } from './client.ts';
 import type { RunContext } from './run-context.ts';
 
-function startCommand(context: RunContext, command: string, { values, route }: Message): Sending {
-  const startedAt = context.now();
+function startCommand(context: RunContext, command: string, { values }: Message): Sending {
   /** If the command is a scheduled job, the report warns when it never changes anything. */
   const stopWatchingJob = watchJob(context, command);
   const program = context.start(command, context.spec.server?.env ?? {}, values);
   context.deployment.commands.push(program);
   program.process.child.stdin?.end();
   const answer = program.exited.then(({ code }): Answer => {
-    context.commandMs[route.path] = context.now() - startedAt;
     stopWatchingJob();
     if (code === null) return NO_ANSWER;
     const text = code === 0 ? program.process.output.stdout : program.said;

@@ -20,8 +20,8 @@ import type { WebhookEvent } from '../provider/presets/preset.ts';
 import type { Outbox } from '../provider/provider.ts';
 import { eventsOf, signed, signingOf } from '../provider/webhooks.ts';
 import { HttpPort } from './client.ts';
-import { awaitQuiet } from './quiet.ts';
 import type { RunContext } from './run-context.ts';
+import { holdForRival, pauseClient, settle } from './short-waits.ts';
 
 /** One event of a provider, until the program has acknowledged it. */
 interface Webhook extends WebhookEvent {
@@ -40,11 +40,8 @@ interface Webhook extends WebhookEvent {
 const REDELIVERY_MS = 3 * DAY;
 /** The pause before each round of deliveries at the end of the flow. */
 const RETRY_MS = [0, 20, 100, 300, 800];
-/**
- * How long a provider holds a response for a webhook to overtake it. There is a limit, since the handler may wait for that very
- * response.
- */
-const OVERTAKE_MS = 500;
+/** The key of all deliveries in `requestMs`. No action can have this name. */
+export const WEBHOOK = 'a webhook';
 /** If each delivery causes another event, the run would never end. So no more events than this are queued. */
 const MAX_DELIVERIES = 200;
 
@@ -59,7 +56,7 @@ export class Deliveries implements Outbox {
    * Set while a webhook is to overlap with a request or with its own copy. Their first call to a provider is held until a
    * second comes.
    */
-  private overlap: { releaseFirstCall?: () => void } | undefined;
+  private overlap: { readonly request?: string; releaseFirstCall?: () => void } | undefined;
   private eventCount = 0;
   /** The webhook that the program is handling, if it was sent alone. */
   private open: Webhook | undefined;
@@ -100,24 +97,24 @@ export class Deliveries implements Outbox {
     const { context, overlap } = this;
     const early = this.takeWithFault('webhook-early');
     if (early !== undefined) {
-      await Promise.race([this.inBackground(early, this.prepare(early)), context.pause(OVERTAKE_MS)]);
+      await holdForRival(context, this.inBackground(early, this.prepare(early)), WEBHOOK);
     } else if (overlap?.releaseFirstCall !== undefined) {
       overlap.releaseFirstCall();
     } else if (overlap !== undefined) {
       const secondCall = new Promise<void>((resolve) => {
         overlap.releaseFirstCall = resolve;
       });
-      await Promise.race([secondCall, context.pause(OVERTAKE_MS)]);
+      await holdForRival(context, secondCall, WEBHOOK, overlap.request);
     }
   }
 
   /** For the fault `webhook-with-request`: connects, and returns a function that the client calls as it sends its next request. */
-  async prepareAlong(): Promise<() => void> {
+  async prepareAlong(request: string): Promise<() => void> {
     const webhook = this.takeWithFault('webhook-with-request');
     if (webhook === undefined) return () => {};
     const send = await this.prepare(webhook);
     return () => {
-      this.overlap = {};
+      this.overlap = { request };
       void this.inBackground(webhook, Promise.resolve(send));
     };
   }
@@ -152,6 +149,10 @@ export class Deliveries implements Outbox {
     } finally {
       this.isWithholding = false;
     }
+  }
+
+  get hasHeldBack(): boolean {
+    return [...this.waiting].some(({ isHeldBack }) => isHeldBack);
   }
 
   get hasWithheld(): boolean {
@@ -192,7 +193,7 @@ export class Deliveries implements Outbox {
     const eventsBefore = context.events.length;
     await this.flush();
     for (const ms of RETRY_MS) {
-      if (waiting.size > 0) await context.pause(ms);
+      if (waiting.size > 0) await pauseClient(context, ms);
       for (const webhook of waiting) await this.deliver(webhook);
     }
     const [refused] = waiting;
@@ -200,7 +201,7 @@ export class Deliveries implements Outbox {
     if (refused !== undefined && context.isFaultless) throw neverAcknowledged(refused);
     if (context.events.length === eventsBefore) return;
     await this.ensureServerRunning();
-    await awaitQuiet(context);
+    await settle(context);
     if (waiting.size > 0) await this.drain();
   }
 
@@ -270,7 +271,7 @@ export class Deliveries implements Outbox {
       webhook.lastDelivery = event;
       context.record(event);
       context.watchdog.watch(`the ${event.label}`);
-      const { status, text } = await context.hurrying(context.races.track(send().answer));
+      const { status, text } = await context.awaiting(context.races.track(send().answer, WEBHOOK), WEBHOOK);
       event.endedAt = preciseTime();
       if (status === null) return false;
       event.outcome = outcomeOfStatus(status);

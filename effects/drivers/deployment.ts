@@ -20,7 +20,7 @@ import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
 import { Credentials } from './credentials.ts';
 
-/** Every run under a clock moves it further ahead. Beyond this, a new deployment is started. */
+/** Every run under the clock moves it further ahead. Beyond this, a new deployment is started. */
 const MAX_CLOCK_OFFSET_MS = 100 * DAY;
 
 export class Deployment {
@@ -29,7 +29,7 @@ export class Deployment {
   readonly database: Database | undefined;
   /** Redis and the database, if the file has them. The setup of the database may need both. */
   readonly stores: readonly Store[];
-  /** The processes that follow its virtual clock; undefined if the file has no `clock`. */
+  /** The processes that follow its virtual clock; undefined in real time. */
   readonly followers: Followers | undefined;
   /** Connects to a service that the harness has started, by its name. */
   readonly upstreams = new Map<string, () => Promise<Socket>>();
@@ -78,10 +78,9 @@ export class Deployment {
     return !this.isMixed && isUp(this.target) && areWorkersAsAtStart;
   }
 
-  /** Whether any of its programs but the worker uses a processor, or waits for one. */
-  get isComputingBesideWorker(): boolean {
-    const others = this.programs.filter((program) => this.lasting.get(program) !== 'worker');
-    return others.some(({ process }) => process.exit === undefined && process.tree().some(isComputing));
+  /** Whether any of its programs uses a processor, or waits for one. */
+  get isComputing(): boolean {
+    return this.programs.some(({ exit, process }) => exit === undefined && process.tree().some(isComputing));
   }
 
   /** Returns a warning for each server or worker that has ended by itself since the last call. */

@@ -22,9 +22,6 @@ export interface Driver {
 /** The part of a history that only the driver knows. */
 export type ClientHistory = Pick<History, 'orders' | 'operations' | 'snapshots' | 'clientFault'>;
 
-/** Gives all that the driver has recorded, with a fresh reading of the program's records as its last snapshot. */
-export type ReadHistory = () => Promise<ClientHistory>;
-
 export interface Recording extends ClientHistory {
   /** How the run ended, as a text that is only compared. Pruning treats two runs as alike only if their endings are equal. */
   readonly ending: string;
@@ -33,10 +30,9 @@ export interface Recording extends ClientHistory {
   /** The action that the run is about has succeeded. */
   readonly isDone?: boolean;
   /**
-   * A range of indexes into the run's fault points. These points are likely the program's housekeeping, so the search skips
-   * them.
+   * The ids of the fault points that are likely the program's housekeeping, so that the search skips them.
    */
-  readonly spared?: readonly [from: number, to: number] | undefined;
+  readonly spared?: readonly string[] | undefined;
   /** Of a script's run without faults: for each effect, the orders that it asked for. */
   readonly ordersByEffect?: Record<string, string[]>;
 }

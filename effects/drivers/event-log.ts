@@ -16,9 +16,16 @@ export class EventLog {
    * anyway.
    */
   isRecordingStatements = false;
+  private readonly readClock: () => number;
+
+  /** `readClock` gives the time that the program sees. */
+  constructor(readClock: () => number) {
+    this.readClock = readClock;
+  }
 
   record(event: Event): void {
     event.at = preciseTime();
+    event.clockMs = this.readClock();
     this.events.push(event);
   }
 
@@ -48,11 +55,12 @@ export class EventLog {
   }
 
   /** The calls that come during the work belong to the background, unless `recover` has run. */
-  async inBackground(work: () => Promise<void>): Promise<void> {
+  async inBackground<T>(work: () => Promise<T>): Promise<T> {
     const outer = this.phase;
     this.phase ??= 'background';
-    await work();
+    const result = await work();
     this.phase = outer;
+    return result;
   }
 
   async recordingStatements<T>(work: () => Promise<T>): Promise<T> {

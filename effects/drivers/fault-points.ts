@@ -19,6 +19,13 @@ export interface Scope {
   readonly isSpared?: boolean;
 }
 
+interface Conditions {
+  /** Whether a place must not become a point at the moment, even within a scope. */
+  isSpared(place: string): boolean;
+  /** Whatever the program does at the moment comes from one of its slow timers. */
+  isLate(): boolean;
+}
+
 export class FaultPoints {
   readonly injector: Injector;
   /** When the first scope began. What the program did before was only preparation. */
@@ -28,15 +35,16 @@ export class FaultPoints {
   isQuerying = false;
   /** The ids of the points that are at calls of the worker. */
   readonly ofWorker = new Set<string>();
+  /** The ids of the points that were made while `isLate` held. */
+  readonly late = new Set<string>();
   /** The places whose latest call came from the worker. */
   private readonly placesOfWorker = new Set<string>();
-  private readonly isSpared: (place: string) => boolean;
+  private readonly conditions: Conditions;
   private readonly latestIds = new Map<string, string | undefined>();
 
-  /** `isSpared` says whether a place must not become a point at the moment, even within a scope. */
-  constructor(schedule: FaultSchedule, isSpared: (place: string) => boolean) {
+  constructor(schedule: FaultSchedule, conditions: Conditions) {
     this.injector = new Injector(schedule);
-    this.isSpared = isSpared;
+    this.conditions = conditions;
   }
 
   /** Whether the run is within a scope, so that faults may be injected. */
@@ -88,11 +96,12 @@ export class FaultPoints {
     const isOfWorker = this.placesOfWorker.has(call);
     const isPartOfQuery = this.isQuerying && !isOfWorker && !isProviderWrite(call);
     this.latestIds.delete(place);
-    if (scope === null || isPartOfQuery || this.isSpared(place)) return undefined;
+    if (scope === null || isPartOfQuery || this.conditions.isSpared(place)) return undefined;
     const due = injector.at(inScope(scope.name, place), scope.isSpared ? [] : faults);
     const id = injector.points.at(-1)?.id;
     this.latestIds.set(place, id);
     if (isOfWorker && id !== undefined) this.ofWorker.add(id);
+    if (this.conditions.isLate() && id !== undefined) this.late.add(id);
     return due;
   }
 

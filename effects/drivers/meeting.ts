@@ -21,11 +21,12 @@ import { together } from './client-faults.ts';
 import { orderOf } from './client-order.ts';
 import type { Attempt, ClientPool } from './client-pool.ts';
 import { type ConcurrentRequest, isSentByClient } from './concurrent-requests.ts';
+import { WEBHOOK } from './deliveries.ts';
 import { MeetingPoints } from './meeting-points.ts';
 import { isPossible, logInAgain } from './queries.ts';
 import type { RunContext } from './run-context.ts';
 import type { Session } from './session.ts';
-import { awaitRival } from './waiting.ts';
+import { holdForRival } from './short-waits.ts';
 
 const IDLE_RIVAL =
   'a rival could not begin, as if the program had one worker, one connection or a lock in memory, so races between two of its processes are not seen';
@@ -81,8 +82,8 @@ export class Meeting {
     const other = await clients.admit(isOfOtherCustomer);
     /** If the late webhooks are those of an action that the tested one needs anyway, they are withheld on the way to it. */
     const isLateOnTheWay = planned?.isLate && actionsBefore(tested.effect, this.context.spec).includes(planned.action);
-    if (isLateOnTheWay) return isPossible(clients.takePrerequisites(clients.first, tested.effect, planned.action));
-    if (!(await clients.takePrerequisites(clients.first, tested.effect))) return false;
+    if (isLateOnTheWay) return isPossible(clients.prepareFor(clients.first, tested.effect, planned.action));
+    if (!(await clients.prepareFor(clients.first, tested.effect))) return false;
 
     const customer = isOfOtherCustomer ? other : clients.first;
     if (planned === undefined || planned.kind === 'payment' || customer === undefined || isBeforeRequest) return true;
@@ -91,7 +92,7 @@ export class Meeting {
       return true;
     }
     /** A next action needs the tested one, so its prerequisites are taken only when it is sent. */
-    const isReady = planned.kind === 'next' || (await clients.takePrerequisites(customer, planned.action));
+    const isReady = planned.kind === 'next' || (await clients.prepareFor(customer, planned.action));
     if (!isReady) return true;
     if (planned.isLate) await clients.takeAhead(customer, planned.action, 'late');
     else this.second = clients.newAttempt(customer, planned.action);
@@ -101,7 +102,7 @@ export class Meeting {
   /** Injects the fault `time-passes` between two requests. The customers then log in again, since a login may have expired. */
   async letCustomerWait(): Promise<void> {
     const { context, session } = this;
-    await context.time?.jump('lets the customer wait', this.longestDelayMs, { afterStep: session.deliveries.tend });
+    await context.time?.jump('lets the customer wait', this.longestDelayMs, { atRest: session.deliveries.tend });
     for (const customer of this.clients.customers)
       await context.faults.within(null, () => isPossible(logInAgain(session, orderOf(customer, this.tested.effect))));
   }
@@ -116,7 +117,7 @@ export class Meeting {
     if (planned === undefined || !points.isBeforeRequest || !points.isDue('request', 'together')) return;
     const customer = clients.customers[planned.kind === 'other customer' ? 1 : 0];
     await this.letCustomerWait();
-    if (customer === undefined || !(await isPossible(clients.takePrerequisites(customer, planned.action)))) return;
+    if (customer === undefined || !(await isPossible(clients.prepareFor(customer, planned.action)))) return;
     this.second = clients.newAttempt(customer, planned.action);
     await clients.carryOut(this.second);
   }
@@ -138,13 +139,14 @@ export class Meeting {
     const { context, session, tested, points } = this;
     if (!points.isDueWhilePending()) return false;
     context.log.noteInjection('rival', `it sends ${points.met?.name} while the job is pending`);
-    await context.races.withWorkerPaused(async () => {
-      const outcome = await session.sendOnce(tested, 'do');
-      if (outcome !== 'ok' && tested.isPending !== true) return;
+    context.races.pauseWorker();
+    const outcome = await session.sendOnce(tested, 'do');
+    if (outcome === 'ok' || tested.isPending === true) {
       this.noteEndOfTestedAction();
       this.rivalEnded = this.sendRival()?.catch(() => {});
       await this.rivalEnded;
-    });
+    }
+    context.races.resumeWorker();
     return true;
   }
 
@@ -207,7 +209,7 @@ export class Meeting {
     const ended = sent.catch(() => {});
     this.rivalEnded = ended;
     const firstEvent = context.events.length;
-    const isOver = await context.races.keepingJobsHeld(() => awaitRival(context, ended, this.second?.effect.name));
+    const isOver = await holdForRival(context, ended, this.second?.effect.name ?? WEBHOOK);
     /** The rival may have queued a job of its own. */
     if (isOver && worker !== undefined) await context.races.letOtherConsumersGoOn();
     clients.acting = isOver ? [clients.first] : clients.customers;
@@ -251,6 +253,6 @@ export class Meeting {
      * The steps of a next action may need what the held call is about to write. Then it is not sent, and the program is not
      * blamed.
      */
-    return planned?.kind === 'next' ? clients.takePrerequisites(second.customer, second.effect).then(send) : send();
+    return planned?.kind === 'next' ? clients.prepareAtOnceFor(second.customer, second.effect).then(send) : send();
   }
 }

@@ -13,21 +13,28 @@ import { placeOfStatement } from '../history/points.ts';
 class Repeats {
   private readonly counts = new Map<string, number>();
 
-  /** While the clock jumps, even a one-off timer may fire twice. So a name counts then only if it has also come before the jump. */
-  count(name: string, isClockJumping: boolean): void {
-    if (isClockJumping && !this.counts.has(name)) return;
+  count(name: string): void {
     this.counts.set(name, (this.counts.get(name) ?? 0) + 1);
   }
 
+  has(name: string): boolean {
+    return this.counts.has(name);
+  }
+
+  isRepeated(name: string): boolean {
+    return (this.counts.get(name) ?? 0) > 1;
+  }
+
   get repeated(): readonly string[] {
-    return [...this.counts].filter(([, count]) => count > 1).map(([name]) => name);
+    return [...this.counts.keys()].filter((name) => this.isRepeated(name));
   }
 }
 
 interface Conditions {
   /** No request is open. */
   isIdle(): boolean;
-  isClockJumping(): boolean;
+  /** Whatever the program does at the moment comes from one of its slow timers. */
+  isLate(): boolean;
 }
 
 export class Polls {
@@ -35,6 +42,8 @@ export class Polls {
   isLearningRoutine = false;
   private readonly routine: Set<string>;
   private readonly calls = new Repeats();
+  /** Only the calls that have come soon after some news. Their timer is so fast that it may also fire during a request. */
+  private readonly quickCalls = new Repeats();
   private readonly transactions = new Repeats();
   private readonly knownTransactions: readonly string[];
   private readonly conditions: Conditions;
@@ -49,8 +58,11 @@ export class Polls {
     this.conditions = conditions;
   }
 
-  /** Whether the idle program has repeated the call at this place, such as `sql(select …)`. */
-  readonly isPolled = (place: string): boolean => this.calls.repeated.includes(place);
+  /** Whether the idle program polls by the call at this place, such as `sql(select …)`. */
+  readonly isPolled = (place: string): boolean => this.quickCalls.isRepeated(place);
+
+  /** Whether it has repeated that call, if only on a slow timer. */
+  readonly isRepeated = (place: string): boolean => this.calls.isRepeated(place);
 
   /** Whether a recorded call is a polling statement, or a part of the worker's routine. */
   readonly isPoll = ({ isStatement, isRoutine, to, label }: CallEvent): boolean =>
@@ -79,12 +91,14 @@ export class Polls {
 
   /** Told of each call that an idle program might repeat. */
   noticeCall(place: string): void {
-    if (this.conditions.isIdle()) this.calls.count(place, this.conditions.isClockJumping());
+    if (!this.conditions.isIdle() && !this.isLearningRoutine) return;
+    this.calls.count(place);
+    if (!this.conditions.isLate() || this.quickCalls.has(place)) this.quickCalls.count(place);
   }
 
   /** Told of each commit, with the fingerprint of its transaction. */
   noticeCommit(fingerprint: string): void {
-    if (this.conditions.isIdle()) this.transactions.count(fingerprint, this.conditions.isClockJumping());
+    if (this.conditions.isIdle()) this.transactions.count(fingerprint);
   }
 
   /**

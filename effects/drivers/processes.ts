@@ -4,10 +4,13 @@
  */
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Values } from '../../io/values.ts';
+import type { Scheduler } from '../clock/scheduler.ts';
 import { type Handlers, Program } from '../sandbox/program.ts';
 import type { EventLog } from './event-log.ts';
 import { launchOf, type Setting, type Variables } from './launch.ts';
 import type { Watchdog } from './watchdog.ts';
+
+type Host = Setting & { readonly scheduler: Scheduler };
 
 export class Processes {
   /**
@@ -15,12 +18,12 @@ export class Processes {
    * as the first.
    */
   incarnation: number;
-  private readonly setting: Setting;
+  private readonly setting: Host;
   private readonly log: EventLog;
   private readonly watchdog: Watchdog;
   private readonly onTargetStart: () => void;
 
-  constructor(setting: Setting, log: EventLog, watchdog: Watchdog, onTargetStart: () => void) {
+  constructor(setting: Host, log: EventLog, watchdog: Watchdog, onTargetStart: () => void) {
     this.setting = setting;
     this.log = log;
     this.watchdog = watchdog;
@@ -57,12 +60,14 @@ export class Processes {
 
   private launch(launch: ReturnType<typeof launchOf>, handlers: Omit<Handlers, 'flooded'>): Program {
     this.watchdog.throwIfHalted();
-    const { deployment } = this.setting;
+    const { deployment, scheduler } = this.setting;
     const flooded = () => {
       deployment.isMixed = true;
       this.watchdog.halt(new CouldNotRun('target', 'the program printed more than 64 MiB, and was ended'));
     };
     const program = new Program(launch, { ...handlers, flooded });
+    /** Whoever waits for a command hears of its end only once the harness has cleared up, and no time may pass in between. */
+    void program.process.exited.then(() => scheduler.holding(() => Promise.race([program.exited, program.lingering])));
     deployment.programs.push(program);
     deployment.followers?.add(program.process.child.pid);
     return program;

@@ -150,7 +150,7 @@ export async function logInAgain(session: Session, order: ClientOrder, loginPatt
 export async function read(session: Session, order: ClientOrder): Promise<Pick<Answer, 'text' | 'json'>> {
   const list = session.requests.message(order, 'list').route;
   const first = await ask(session, order, 'list');
-  const isLoggedOut = session.context.time !== undefined && LOGGED_OUT.includes(first.status ?? 0);
+  const isLoggedOut = session.context.scheduler.isVirtual && LOGGED_OUT.includes(first.status ?? 0);
   if (isLoggedOut) await logInAgain(session, order, POSSIBLE_LOGIN);
   const { status, text, json } = isLoggedOut ? await ask(session, order, 'list') : first;
   const isInvariant = order.effect.place?.[0] === 'always';

@@ -15,12 +15,11 @@ import type { ClientOf } from './client.ts';
 import { faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
 import type { ClientOrder } from './client-order.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
-import { needsIdleReading, takeIdleReading } from './idle-reading.ts';
 import { readRecord, sightOf } from './queries.ts';
-import { awaitQuiet } from './quiet.ts';
 import type { RunContext } from './run-context.ts';
 import { Session } from './session.ts';
-import { deliverLateCalls, letTimePass, recover } from './settling.ts';
+import { deliverLateCalls, recover } from './settling.ts';
+import { settle } from './short-waits.ts';
 
 const STATE_AFTER: Readonly<Record<WritingVerb, State>> = {
   do: 'stands',
@@ -48,7 +47,7 @@ interface Flow {
   isAmbiguous?: true;
   /** The verb that the client has repeated although nothing says that it may. */
   repeatedUnsafely?: WritingVerb;
-  /** The client has waited at its end until the program was quiet. */
+  /** The client has waited at its end for the program's background work. */
   wasAwaited?: true;
 }
 
@@ -60,9 +59,11 @@ export class ResourceDriver implements Driver {
 
   constructor(context: RunContext, clientOf: ClientOf) {
     this.context = context;
-    this.session = new Session(context, clientOf, async () => {
-      const end = await this.snapshot('end');
-      return { ...this.recorded(), snapshots: [...this.snapshots, end] };
+    this.session = new Session(context, clientOf, {
+      recorded: () => this.recorded(),
+      read: (moment) => this.snapshot(moment),
+      keep: (snapshot) => void this.snapshots.push(snapshot),
+      isKeepingBack: () => false,
     });
   }
 
@@ -91,14 +92,8 @@ export class ResourceDriver implements Driver {
     await session.process.ensureRunning();
     for (const resource of context.spec.effects.filter(({ at }) => at === undefined))
       for (const [index, verbs] of flowsOf(resource).entries()) await this.runFlow(resource, verbs, index === 0);
-    await context.faults.within({ name: 'end' }, async () => {
-      const read = (moment: Snapshot['moment']) => this.snapshot(moment);
-      if (needsIdleReading(context))
-        this.snapshots.push(...(await takeIdleReading(session, read, () => this.recorded())));
-      await letTimePass(context, session.deliveries.tend);
-    });
+    await context.faults.within({ name: 'end' }, () => session.background.passHorizon());
     await deliverLateCalls(context);
-    if (context.time === undefined) await session.awaitWorker();
     if (context.spec.recover !== undefined) await session.process.ensureRunning();
     await recover(context);
     this.snapshots.push(await this.finalSnapshot());
@@ -144,22 +139,27 @@ export class ResourceDriver implements Driver {
     await session.awaitWorker();
     if (this.mayHaveWorkLeft(flow, order)) {
       flow.wasAwaited = true;
-      await session.process.ensureRunning();
-      await awaitQuiet(context);
+      await session.process.awaitIdle();
+      /** Under a written `clock`, the file's scheduled jobs would miss their turn, so time passes only after the last flow. */
+      if (context.time === undefined)
+        await context.faults.within(context.spec.worker === undefined ? null : scope, () =>
+          session.background.passNearHorizon(),
+        );
     }
     flow.to = context.events.length;
   }
 
   /** A server may go on working after its response, or after a restart, and that work belongs to this flow. */
   private mayHaveWorkLeft(flow: Flow, order: ClientOrder): boolean {
-    const { events, isHurried, root } = this.context;
-    const mayWorkInBackground = !isHurried && root?.hasBackground !== false;
+    const { events, isHurried, root, spec } = this.context;
+    const mayWorkInBackground = !isHurried && (spec.worker !== undefined || root?.hasBackground !== false);
     return mayWorkInBackground || hasFaultIn(events.slice(flow.from)) || this.violationsOf(order).length > 0;
   }
 
   /** Returns whether the flow goes on after this step. */
   private async runStep(flow: Flow, step: Step): Promise<boolean> {
     const { session, order, verb } = step;
+    if (verb !== step.first) await session.background.awaitGap(order.effect.name);
     await this.letTimePassIfDue(step);
     const fault = this.context.faultAt(verb, faultsAt(step));
     if (fault !== undefined) {
@@ -195,7 +195,7 @@ export class ResourceDriver implements Driver {
     const isRepeat = wait === 'a late repeat';
     if (isRepeat) await session.sendUntilClear(order, verb);
     await time?.jump('lets the client wait', isRepeat ? retryWindowOf(spec) : Infinity, {
-      afterStep: session.deliveries.tend,
+      atRest: session.deliveries.tend,
     });
     if (isRepeat) await session.sendOnce(order, verb);
   }
@@ -220,7 +220,7 @@ export class ResourceDriver implements Driver {
     const mayBeUnfinished = (order: ClientOrder) => this.violationsOf(order, readingOf(order)).some(mayResolveLater);
     const unawaited = this.flows.flatMap(({ wasAwaited, orders }) => (wasAwaited ? [] : orders));
     if (!unawaited.some(mayBeUnfinished)) return snapshot;
-    await awaitQuiet(this.context);
+    await settle(this.context);
     return this.snapshot('end');
   }
 

@@ -1,6 +1,6 @@
 /**
  * A *run* is one execution of the program under one schedule of faults. Its context has what every run needs, whatever its driver:
- * a new order, the providers, the stores, the clock, the log, the fault points, the watchdog and the processes. Each of these has a
+ * a new order, the providers, the stores, the scheduler, the log, the fault points, the watchdog and the processes. Each of these has a
  * file of its own. This class creates them and connects them to each other.
  *
  * The search makes a context, calls `run` with a driver, takes the `history`, and calls `end`. Meanwhile the providers and stores
@@ -12,12 +12,17 @@ import type { FaultName, FaultSchedule } from '../../harness/search/faults.ts';
 import { wallTime } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Values } from '../../io/values.ts';
+import { realPace, virtualPace } from '../clock/pace.ts';
+import { Scheduler } from '../clock/scheduler.ts';
 import { Time } from '../clock/time.ts';
 import type { Database } from '../database/database.ts';
+import { horizonOf } from '../file/horizon.ts';
+import type { Grain } from '../file/lengths.ts';
 import { Lookups, nearestOf } from '../file/lookups.ts';
 import { longOutageOf, type OutageLimits, usualOutageOf } from '../file/outages.ts';
 import type { Action, Spec } from '../file/spec.ts';
 import type { Event, Exposure, Phase, WorkerName } from '../history/events.ts';
+import type { Gaps } from '../history/gaps.ts';
 import type { History } from '../history/history.ts';
 import { queryFor } from '../history/records.ts';
 import { Provider } from '../provider/provider.ts';
@@ -32,7 +37,6 @@ import { FaultPoints } from './fault-points.ts';
 import { scrubbedIn, valueIn } from './placeholders.ts';
 import { Polls } from './polls.ts';
 import { Processes } from './processes.ts';
-import { QueuedWork } from './queued-work.ts';
 import type { Baseline, RunOptions, Watcher } from './run-options.ts';
 import { startServices } from './services.ts';
 import { offerSyncs } from './sync-points.ts';
@@ -52,30 +56,32 @@ export class RunContext {
   readonly beside: string | undefined;
   readonly isHurried: boolean;
   readonly isOutageLong: boolean;
-  readonly earlyActions: readonly string[];
-  readonly awaitedActions: readonly string[];
-  readonly joblessActions: readonly string[];
-  readonly skipsWaitForPayment: boolean;
+  readonly gaps: Gaps;
+  readonly isClientLate: boolean;
+  readonly grain: Grain;
 
   /** It makes the names and ids of this run differ from those of every other. */
   readonly nonce = randomBytes(5).toString('hex');
   readonly order = `order-${this.nonce}`;
-  readonly log = new EventLog();
+  readonly log = new EventLog(() => this.now());
   readonly faults: FaultPoints;
   readonly watchdog: Watchdog;
+  readonly scheduler: Scheduler;
   readonly processes: Processes;
   readonly workers: Workers = new Workers(this);
-  readonly queue: QueuedWork = new QueuedWork(this);
   readonly races: WorkerRaces = new WorkerRaces(this);
   readonly polls: Polls;
   readonly lookups: Lookups;
   readonly provider: Provider;
-  /** Undefined without a clock. */
+  /** Undefined unless the file has a written `clock`, and that works. */
   readonly time: Time | undefined;
   /** Only in the replay of a failure. */
   readonly tracer: Tracer | undefined;
-  /** How long each action took that is a command. */
-  readonly commandMs: Record<string, number> = {};
+  /** These two are explained in `Baseline`. */
+  readonly requestMs = new Map<string, number>();
+  readonly invariantsAwaitingPoll = new Set<string>();
+  /** The program has had fewer turns than one of the `gaps` asks for. */
+  isGapTooLong = false;
   private driver: Driver | undefined;
 
   /** The values of the placeholders. */
@@ -96,20 +102,25 @@ export class RunContext {
     this.beside = options.beside;
     this.isHurried = options.isHurried ?? false;
     this.isOutageLong = options.isOutageLong ?? false;
-    this.earlyActions = options.earlyActions ?? root?.earlyActions ?? [];
-    this.awaitedActions = options.awaitedActions ?? root?.awaitedActions ?? [];
-    this.joblessActions = options.joblessActions ?? [];
-    this.skipsWaitForPayment = options.skipsWaitForPayment ?? root?.skipsWaitForPayment ?? false;
-    this.faults = new FaultPoints(schedule, (place) => this.time?.spares(place) === true);
+    this.gaps = options.gaps ?? root?.gaps ?? {};
+    this.isClientLate = options.isClientLate ?? false;
+    this.grain = options.grain ?? 'coarse';
+    this.faults = new FaultPoints(schedule, {
+      isSpared: (place) => this.time?.spares(place) === true,
+      isLate: () => this.scheduler.isLate,
+    });
     this.watchdog = new Watchdog(spec.limits.runMs, this.log, this.faults);
+    const { followers } = deployment;
+    const pace = followers === undefined ? realPace(() => deployment.isComputing, this.pause) : virtualPace(followers);
+    this.scheduler = new Scheduler(this, pace);
     this.processes = new Processes(this, this.log, this.watchdog, () => this.provider.endOutages());
     this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routine, {
       isIdle: () => this.phase === 'background' && !this.faults.isQuerying,
-      isClockJumping: () => this.time?.isPassing === true,
+      isLate: () => this.scheduler.isLate,
     });
     this.lookups = new Lookups(spec);
     this.provider = new Provider(this);
-    this.time = deployment.followers && new Time(this, deployment.followers, options.grain ?? 'coarse');
+    this.time = followers !== undefined && spec.clock !== undefined ? new Time(this) : undefined;
     const traced = queryFor(options.traced ?? null, spec);
     this.tracer = traced && new Tracer(this, traced, () => this.driver?.sight?.(traced));
     this.takeOverSite(options.watcher);
@@ -164,7 +175,7 @@ export class RunContext {
       asides: this.log.asides,
       isFaultless: this.isFaultless,
       clientFault,
-      hasClockJumped: this.time?.jumpMs !== undefined,
+      hasClockJumped: this.time?.jumpMs !== undefined || this.isClientLate,
       ...(this.isOutageLong && { hasLongOutage: true }),
       hasRecovered: this.phase === 'recover',
       hasPreparedTransaction,
@@ -173,6 +184,7 @@ export class RunContext {
   }
 
   end(): void {
+    this.races.resumeWorker();
     this.watchdog.stopWatching();
     this.watchdog.halt();
     this.log.phase = undefined;
@@ -185,42 +197,46 @@ export class RunContext {
 
   /**
    * Awaited before a call of the program is carried out. The call may be held here for three things, in this order: a reading
-   * of the tracer; the end of open requests, if the worker has made it; and a race. No virtual time passes meanwhile, unless a
-   * race lets it.
+   * of the tracer; the end of open requests, if the worker has made it; and a race.
    */
-  meet(arrival: Arrival): Promise<void> {
-    const holdForRace = () => {
-      this.faults.noticeCaller(arrival);
-      return this.driver?.meet?.(arrival) ?? this.races.holdIfDue(arrival);
-    };
-    const holdForRequestsAndRace = () => this.races.awaitResponses(arrival).then(holdForRace);
-    const hold = arrival.worker === undefined ? holdForRace : holdForRequestsAndRace;
-    const traceAndHold = () => this.tracer?.holding(hold) ?? hold();
-    return this.time?.keeper.holding(traceAndHold) ?? traceAndHold() ?? Promise.resolve();
+  async meet(arrival: Arrival): Promise<void> {
+    const { scheduler, tracer, races } = this;
+    const holdForRace = () =>
+      scheduler.holding(() => {
+        this.faults.noticeCaller(arrival);
+        return this.driver?.meet?.(arrival) ?? races.holdIfDue(arrival);
+      });
+    const hold = arrival.worker === undefined ? holdForRace : () => races.awaitResponses().then(holdForRace);
+    await (tracer?.holding(hold) ?? hold());
   }
 
   /**
    * Kills the worker that has made a call, or else the program under test. The worker is killed with it if the system cannot tell
    * who has made a call, and beside a script, where every kill is meant for the worker.
    */
-  async killCaller(worker: WorkerName | undefined): Promise<void> {
-    if (worker !== undefined) return this.workers.kill(worker);
-    const hitsWorker = !CAN_TELL_CALLERS || this.spec.server === undefined;
-    await Promise.all([this.processes.kill(), hitsWorker && this.workers.kill()]);
+  killCaller(worker: WorkerName | undefined): Promise<void> {
+    return this.scheduler.holding(async () => {
+      if (worker !== undefined) return this.workers.kill(worker);
+      const hitsWorker = !CAN_TELL_CALLERS || this.spec.server === undefined;
+      await Promise.all([this.processes.kill(), hitsWorker && this.workers.kill()]);
+    });
   }
 
   outageLimitsOf(fault: FaultName): OutageLimits {
-    return this.isOutageLong ? longOutageOf(this.spec, fault) : usualOutageOf(this.spec);
+    return this.isOutageLong ? longOutageOf(this.spec, fault, this.scheduler.isVirtual) : usualOutageOf(this.spec);
   }
 
-  /** Waits for work of the program. Under a clock, its sleeps are skipped meanwhile. */
-  hurrying<T>(work: Promise<T>): Promise<T> {
-    return this.time?.keeper.hurrying(work, this.time.length) ?? work;
+  /** Waits for work of the program, whose sleeps are skipped meanwhile. With a `name`, it is a request, whose duration is noted. */
+  async awaiting<T>(work: Promise<T>, name?: string): Promise<T> {
+    const beganAt = this.now();
+    const result = await this.scheduler.awaiting(work, horizonOf(this.spec));
+    if (name !== undefined) this.requestMs.set(name, Math.max(this.requestMs.get(name) ?? 0, this.now() - beganAt));
+    return result;
   }
 
-  /** Holds a response for so long, or until its connection is `closed`. Under a clock, that takes no real time. */
-  delay(ms: number, closed: Promise<unknown>): Promise<unknown> {
-    return this.time?.keeper.delay(ms, closed) ?? Promise.race([this.pause(ms), closed]);
+  /** Providers let things expire only under a written `clock`. */
+  get expiring(): Provider | undefined {
+    return this.time && this.provider;
   }
 
   /** Whether the call that was just offered at this place could have got a fault. `faults` are those that the user allows there. */

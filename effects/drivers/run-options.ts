@@ -3,6 +3,8 @@ import type { FaultSchedule } from '../../harness/search/faults.ts';
 import type { Point } from '../../harness/search/tree.ts';
 import type { Grain } from '../file/lengths.ts';
 import type { Action, Spec } from '../file/spec.ts';
+import type { Gaps } from '../history/gaps.ts';
+import type { JobTimes } from '../history/job-times.ts';
 import type { RawRequest } from '../provider/request.ts';
 import type { Deployment } from './deployment.ts';
 
@@ -25,14 +27,10 @@ export interface RunOptions {
   readonly pollingTransactions?: readonly string[] | undefined;
   /** The schedule's outage lasts longer than usual, so that the program gives up. */
   readonly isOutageLong?: boolean;
-  /** The actions that cancel a job, and are refused once it is done. By default, those that `root` has found. */
-  readonly earlyActions?: readonly string[] | undefined;
-  /** The actions whose job a later action needs, although the checker does not miss it. By default, those that `root` has found. */
-  readonly awaitedActions?: readonly string[] | undefined;
-  /** The actions whose response promises a job, although none follows. A run without faults does not wait for one. */
-  readonly joblessActions?: readonly string[] | undefined;
-  /** The worker is not waited for to book a payment that a later request learns of. By default, as in `root`. */
-  readonly skipsWaitForPayment?: boolean | undefined;
+  /** How long the client waits before its steps. By default, the base gaps that `root` has found. */
+  readonly gaps?: Gaps | undefined;
+  /** One of those gaps is longer than it has to be. A hold may then have expired, and a request may rightly be refused. */
+  readonly isClientLate?: boolean | undefined;
   /** How large the steps of the clock are. */
   readonly grain?: Grain;
   /** The name of a book, list or invariant that is read at each step. */
@@ -46,19 +44,18 @@ export interface Baseline {
   readonly hasBackground: boolean;
   /** The shapes of its successful responses (see `response-shapes.ts`), and the forms of key that the server took. */
   readonly answers: readonly string[];
-  /** For each action that is a command, how long it took. */
-  readonly commandMs?: Readonly<Record<string, number>> | undefined;
+  /** How long the requests took on the program's clock, by the name of the action or resource, or under `WEBHOOK` or `PROGRAM`. */
+  readonly requestMs?: Readonly<Record<string, number>> | undefined;
   /** For each effect, the orders that a script asked for. */
   readonly orders: Readonly<Record<string, readonly string[]>>;
   /** The kinds of calls that came while no request was open. */
   readonly jobs: readonly string[];
-  /** These three are explained in `RunOptions`. */
+  /** These two are explained in `RunOptions`. */
   readonly pollingTransactions?: readonly string[] | undefined;
-  readonly earlyActions?: readonly string[] | undefined;
-  readonly awaitedActions?: readonly string[] | undefined;
-  readonly skipsWaitForPayment?: boolean | undefined;
-  /** How long the worker may take to notice a job. */
-  readonly pollMs?: number | undefined;
+  readonly gaps?: Gaps | undefined;
+  readonly jobTimes?: JobTimes | undefined;
+  /** The invariants that are false until the worker's first poll, for longer than the repair time. */
+  readonly invariantsAwaitingPoll?: readonly string[] | undefined;
   /** The program did not respond, or end, while its job was held. */
   readonly waitsForJob?: boolean | undefined;
 }

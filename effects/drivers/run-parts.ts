@@ -1,10 +1,11 @@
 /**
- * The view of a run that `Workers`, `QueuedWork`, `WorkerRaces` and the waits have. `RunContext` implements it, and explains its
+ * The view of a run that `Workers`, `WorkerRaces` and the short waits have. `RunContext` implements it, and explains its
  * fields. Those files cannot import `RunContext` itself, because it creates them, and the imports would form a cycle.
  */
 
 import type { FaultSchedule } from '../../harness/search/faults.ts';
 import type { Values } from '../../io/values.ts';
+import type { Scheduler } from '../clock/scheduler.ts';
 import type { Time } from '../clock/time.ts';
 import type { Action, Spec } from '../file/spec.ts';
 import type { Event } from '../history/events.ts';
@@ -26,10 +27,6 @@ export interface RunParts extends Pick<Watchdog, 'until' | 'pause' | 'disturbed'
   readonly root: Baseline | undefined;
   readonly action: Action | undefined;
   readonly isFaultless: boolean;
-  readonly isHurried: boolean;
-  readonly awaitedActions: readonly string[];
-  readonly joblessActions: readonly string[];
-  readonly skipsWaitForPayment: boolean;
   readonly values: Values;
   readonly events: readonly Event[];
   readonly log: EventLog;
@@ -38,8 +35,9 @@ export interface RunParts extends Pick<Watchdog, 'until' | 'pause' | 'disturbed'
   readonly processes: Processes;
   readonly polls: Polls;
   readonly provider: Provider;
+  readonly scheduler: Scheduler;
   readonly time: Time | undefined;
   now(): number;
-  inBackground(work: () => Promise<void>): Promise<void>;
+  inBackground<T>(work: () => Promise<T>): Promise<T>;
   history(recorded: ClientHistory): History;
 }

@@ -6,6 +6,7 @@
 import { preciseTime } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { accountsOf } from '../check/accounts.ts';
+import { horizonOf, nearHorizonOf } from '../file/horizon.ts';
 import { MINUTE, SECOND } from '../file/lengths.ts';
 import { retryWindowOf } from '../file/lifetimes.ts';
 import { allowed, isLocal, routeOf } from '../file/spec.ts';
@@ -14,15 +15,15 @@ import { callsIn, changesIn, type Event, hasStoredError, PROGRAM } from '../hist
 import type { Operation, OperationOutcome, RecordReading, Snapshot } from '../history/history.ts';
 import { sameOf } from '../provider/ledger.ts';
 import { memoryHint, type Program } from '../sandbox/program.ts';
+import { BackgroundWork } from './background-work.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
-import { needsIdleReading, takeIdleReading } from './idle-reading.ts';
 import { listed } from './items.ts';
 import { askLocally } from './queries.ts';
-import { awaitQuiet } from './quiet.ts';
 import type { RunContext } from './run-context.ts';
 import { askedOrders, ordersOfScript, whyIncomparable } from './script-orders.ts';
 import { claimOf, lookUpOutcomeTexts, type ScriptClaim } from './script-outcome.ts';
-import { deliverLateCalls, letTimePass, recover } from './settling.ts';
+import { deliverLateCalls, recover } from './settling.ts';
+import { settle } from './short-waits.ts';
 import { cutPowerAfter } from './sync-points.ts';
 import { Halted } from './watchdog.ts';
 
@@ -35,7 +36,7 @@ const OUTCOME_OF: Readonly<Record<ScriptClaim, OperationOutcome>> = {
 };
 
 /**
- * Under a clock, so much time passes before each restart. The script may have failed on a lease of an earlier start, which must
+ * Under the clock, so much time passes before each restart. The script may have failed on a lease of an earlier start, which must
  * expire.
  */
 const RESTART_DELAYS_MS = [61 * SECOND, 6 * MINUTE, 31 * MINUTE];
@@ -55,12 +56,20 @@ export class ScriptDriver implements Driver {
   /** What each start has claimed. The last one counts. */
   private readonly claims: ScriptClaim[] = [];
   private readonly snapshots: Snapshot[] = [];
+  private readonly background: BackgroundWork;
   private lastStart: Program | undefined;
   /** When the last start has ended. */
   private endedAt: number | undefined;
 
   constructor(context: RunContext) {
     this.context = context;
+    this.background = new BackgroundWork(context, {
+      recorded: () => this.recorded(),
+      read: (moment) => this.readLists(moment),
+      keep: (snapshot) => void this.snapshots.push(snapshot),
+      tend: async () => {},
+      isKeepingBack: () => false,
+    });
   }
 
   async run(): Promise<Recording> {
@@ -68,11 +77,10 @@ export class ScriptDriver implements Driver {
     const { spec, isFaultless } = context;
     try {
       await context.faults.within({ name: '' }, async () => {
-        await context.queue.startWorker();
+        await context.workers.ensureRunning();
         await this.runUntilOutcome();
-        await this.awaitWorker();
-        if (needsIdleReading(context)) await this.readListsWhenIdle();
-        await letTimePass(context);
+        if (spec.worker !== undefined) await this.background.awaitPromises();
+        await this.background.passHorizon();
       });
       await deliverLateCalls(context);
       await recover(context);
@@ -98,7 +106,7 @@ export class ScriptDriver implements Driver {
   }
 
   private async runUntilOutcome(): Promise<void> {
-    const { spec, faults, events, time, watchdog } = this.context;
+    const { spec, faults, events, time, scheduler, grain, watchdog } = this.context;
     let restarts = 0;
     while (restarts <= spec.limits.restarts) {
       const [faultsBefore, firstEvent] = [faults.injectedCount, events.length];
@@ -110,7 +118,9 @@ export class ScriptDriver implements Driver {
       if (faults.injectedCount > faultsBefore) continue;
       if (wasInVain(events.slice(firstEvent))) return;
       /** The delay stays far below the lifetime of a key, so that the restart is still a safe retry. */
-      await time?.pass(Math.min(RESTART_DELAYS_MS[restarts] ?? 0, time.length, retryWindowOf(spec) / 32));
+      const delayMs = Math.min(RESTART_DELAYS_MS[restarts] ?? 0, horizonOf(spec), retryWindowOf(spec) / 32);
+      if (time !== undefined) await time.pass(delayMs);
+      else if (scheduler.isVirtual) await scheduler.advance({ mostMs: delayMs, grain, shown: 'always' });
       restarts++;
     }
   }
@@ -121,8 +131,8 @@ export class ScriptDriver implements Driver {
     const { run: command = '', worker } = context.spec;
     let lingering: Promise<void> | undefined;
     /** Waits for what the script has left running. The script itself is over, so no fault is injected there. */
-    const linger = () => {
-      lingering = context.faults.within(null, () => awaitQuiet(context));
+    const linger = (): Promise<void> => {
+      lingering = context.faults.within(null, () => this.awaitLeftovers(program));
       return lingering;
     };
     context.provider.endOutages();
@@ -138,7 +148,7 @@ export class ScriptDriver implements Driver {
       context.races.sendCopy = this.mayBeRunAgain(program) ? () => this.runCopy() : undefined;
       return exit;
     });
-    const { code, text } = await context.until(context.hurrying(context.races.track(exited)));
+    const { code, text } = await context.until(context.awaiting(context.races.track(exited, PROGRAM), PROGRAM));
     await context.time?.downtime;
     await lingering;
     if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.said}`);
@@ -148,6 +158,19 @@ export class ScriptDriver implements Driver {
       await context.until(context.provider.idle());
     }
     return program;
+  }
+
+  /** The processes that a script has left running get the horizon, unless they end before. */
+  private async awaitLeftovers(script: Program): Promise<void> {
+    const { context } = this;
+    const { scheduler, spec, grain } = context;
+    await settle(context);
+    if (!scheduler.isVirtual) return;
+    context.watchdog.stopWatching();
+    const isOver = () => !script.hasLeftProcesses;
+    await context.inBackground(() =>
+      scheduler.advance({ mostMs: nearHorizonOf(spec), isOver, grain, shown: 'before news' }),
+    );
   }
 
   /**
@@ -189,23 +212,6 @@ export class ScriptDriver implements Driver {
     const copy = context.start(context.spec.run ?? '', {}, context.values);
     copy.process.child.stdin?.end();
     await context.until(copy.exited);
-  }
-
-  private awaitWorker(): Promise<void> {
-    return this.context.queue.finish(async () => {
-      const end = await this.readLists('end');
-      return { ...this.recorded(), snapshots: [...this.snapshots, end] };
-    });
-  }
-
-  /** Under a clock, a second effect in the script's own store might expire before the end. */
-  private async readListsWhenIdle(): Promise<void> {
-    const { context } = this;
-    const process = { awaitIdle: () => awaitQuiet(context) };
-    const read = (moment: Snapshot['moment']) => context.log.aside('query', this.readLists(moment));
-    /** The fault `time-passes` may have been injected at the worker, and then no reading is taken. */
-    if (needsIdleReading(context))
-      this.snapshots.push(...(await takeIdleReading({ context, process }, read, () => this.recorded())));
   }
 
   /** Reads the effects that the script has in a store of its own. */

@@ -1,8 +1,8 @@
 /** Keeps the server under test running: starts it with its worker, and starts it again after a kill or a crash. */
 import type { ServerSpec } from '../file/spec.ts';
 import type { Client } from './client.ts';
-import { awaitQuiet } from './quiet.ts';
 import type { RunContext } from './run-context.ts';
+import { settle } from './short-waits.ts';
 
 export class ServerProcess {
   private readonly context: RunContext;
@@ -28,20 +28,20 @@ export class ServerProcess {
     context.watchdog.throwIfHalted();
     /** If all actions are commands, there is no server to start, but there may be a worker. */
     const hasOnlyCommands = (this.server.run ?? this.server.url) === undefined;
-    if (hasOnlyCommands) this.ready ??= context.queue.startWorker();
+    if (hasOnlyCommands) this.ready ??= context.workers.ensureRunning();
     /** Another caller may have restarted it during the wait above. */
     const isStillDown = context.target === target && target?.exit !== undefined;
     if (this.ready === undefined || isStillDown) this.start();
     await this.ready;
   }
 
-  /** Waits until the program is quiet, and starts it again as often as it ends meanwhile. */
-  async awaitIdle(leastMs = 0): Promise<void> {
+  /** Waits until the program has settled, and starts it again as often as it ends meanwhile. */
+  async awaitIdle(): Promise<void> {
     await this.ensureRunning();
     let incarnation: number;
     do {
       incarnation = this.context.incarnation;
-      await awaitQuiet(this.context, leastMs);
+      await settle(this.context);
       await this.ensureRunning();
     } while (incarnation !== this.context.incarnation);
   }
@@ -64,10 +64,10 @@ export class ServerProcess {
 
   /** The worker may need the tables that the server makes when it starts, so it comes second. */
   private async open(): Promise<void> {
-    const { queue, deployment } = this.context;
+    const { workers, deployment, scheduler } = this.context;
     deployment.isStarting = true;
-    await this.client.open();
-    await queue.startWorker();
+    await scheduler.holding(() => this.client.open());
+    await workers.ensureRunning();
     deployment.isStarting = false;
     await deployment.keep();
   }

@@ -5,6 +5,7 @@
 import type { AddressInfo } from 'node:net';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Values } from '../../io/values.ts';
+import type { Scheduler } from '../clock/scheduler.ts';
 import type { Spec } from '../file/spec.ts';
 import type { Deployment } from './deployment.ts';
 import type { Processes } from './processes.ts';
@@ -13,6 +14,7 @@ interface Host {
   readonly spec: Spec;
   readonly deployment: Deployment;
   readonly values: Values;
+  readonly scheduler: Scheduler;
   readonly processes: Pick<Processes, 'startService'>;
   until<T>(work: Promise<T>): Promise<T>;
 }
@@ -35,6 +37,6 @@ export async function startServices(host: Host): Promise<void> {
     };
     const isReady = await host.until(program.process.ready(isListening, host.spec.limits.runMs));
     if (!isReady) throw new CouldNotRun('adapter', `the service ${name} did not listen on {port}: ${program.said}`);
-    upstreams.set(name, connect);
+    upstreams.set(name, () => host.scheduler.holding(connect));
   }
 }

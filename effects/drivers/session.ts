@@ -4,23 +4,25 @@
  * `pending` response it waits for the work behind it. Each try becomes an event of the history.
  */
 import { preciseTime } from '../../io/clock.ts';
-import { SOON_MS } from '../clock/time.ts';
 import { isFirst, routeText, type ServerSpec, type WritingVerb } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, isFault, NO_REPLY, type Outcome, PROGRAM } from '../history/events.ts';
 import { hasFaultAtWorker } from '../history/jobs.ts';
+import { BackgroundWork } from './background-work.ts';
 import { type Client, type ClientOf, type Message, pathOf, type Sending } from './client.ts';
 import type { ClientOrder, Variation } from './client-order.ts';
 import { Deliveries } from './deliveries.ts';
-import type { ReadHistory } from './driver.ts';
-import { awaitQuiet } from './quiet.ts';
+import type { Observer } from './readings.ts';
 import { RequestBuilder, requiredRoute } from './request-builder.ts';
 import { ResponseReader } from './response-reader.ts';
 import type { RunContext } from './run-context.ts';
 import { ServerProcess } from './server-process.ts';
-import { awaitBeginning } from './waiting.ts';
+import { pauseClient, settle } from './short-waits.ts';
 
 /** The pause before each try. */
 const RETRY_MS = [0, 20, 100, 300, 800];
+
+/** The session knows how to tend the server, and whether it keeps back a payment or a webhook. */
+export type SessionObserver = Omit<Observer, 'tend'>;
 
 export class Session {
   readonly context: RunContext;
@@ -31,11 +33,10 @@ export class Session {
   readonly responses: ResponseReader;
   /** The webhooks that the providers send to the server. */
   readonly deliveries: Deliveries;
-  private readonly readHistory: ReadHistory;
+  readonly background: BackgroundWork;
 
-  constructor(context: RunContext, clientOf: ClientOf, readHistory: ReadHistory) {
+  constructor(context: RunContext, clientOf: ClientOf, driver: SessionObserver) {
     this.context = context;
-    this.readHistory = readHistory;
     this.server = context.spec.server ?? {};
     this.client = clientOf(context, this.server);
     this.process = new ServerProcess(context, this.server, this.client);
@@ -43,6 +44,11 @@ export class Session {
     this.responses = new ResponseReader(context, this.requests, this.client.isMcp);
     this.deliveries = new Deliveries(context, () => this.process.ensureRunning());
     context.provider.outbox = this.deliveries;
+    this.background = new BackgroundWork(context, {
+      ...driver,
+      tend: this.deliveries.tend,
+      isKeepingBack: () => context.provider.pages.hasUnpaid || this.deliveries.hasHeldBack || driver.isKeepingBack(),
+    });
   }
 
   /** A server that was running already is not ours to kill. */
@@ -71,20 +77,20 @@ export class Session {
     await context.tracer?.step();
     const message = this.requests.message(order, verb, variation);
     const send = await this.client.prepare(message);
-    const sendWebhookAlong = await this.deliveries.prepareAlong();
+    const sendWebhookAlong = await this.deliveries.prepareAlong(order.effect.name);
     return () => {
       const request = this.eventFor(order, verb, message, variation);
       context.record(request);
       context.watchdog.watch(`the request ${routeText(message.route)}`);
       sendWebhookAlong();
       const { answer, hangUp } = send();
-      const outcome = context.hurrying(answer).then((response) => {
+      const outcome = context.awaiting(answer, order.effect.name).then((response) => {
         request.endedAt = preciseTime();
         context.provider.endOutages();
         const read = this.responses.read(order, verb, request, response);
         return context.tracer?.step().then(() => read) ?? read;
       });
-      return { answer: context.races.track(outcome), hangUp };
+      return { answer: context.races.track(outcome, order.effect.name), hangUp };
     };
   }
 
@@ -101,7 +107,7 @@ export class Session {
       const isClear = known === 'ok' || known === 'refused';
       const isUnsafeRetry = known !== undefined && !this.mayRepeat(order, verb);
       if (isClear || isUnsafeRetry || order.isPending === true) break;
-      if (pauseMs > 0) await this.context.pause(pauseMs);
+      await pauseClient(this.context, pauseMs);
       await this.sendOnce(order, verb);
     }
     if (this.wasKeyRejected() && this.requests.tryNextKeyForm()) {
@@ -114,8 +120,8 @@ export class Session {
   }
 
   /** Waits until the worker has done what the responses so far have promised. It returns at once if the file has no worker. */
-  awaitWorker(): Promise<void> {
-    return this.context.queue.finish(this.readHistory, this.deliveries.tend);
+  async awaitWorker(): Promise<void> {
+    if (this.context.spec.worker !== undefined) await this.background.awaitPromises();
   }
 
   /** Without faults, the server has just refused a request because of the form of its key. */
@@ -132,10 +138,7 @@ export class Session {
   private async awaitPendingOutcome(order: ClientOrder, verb: WritingVerb): Promise<void> {
     const { context } = this;
     if (order.isSentAhead === true) return;
-    if (context.spec.worker === undefined) {
-      await this.process.awaitIdle(SOON_MS);
-      await awaitBeginning(context, order.effect, () => this.process.awaitIdle());
-    } else await this.awaitWorker();
+    await this.background.awaitPromises();
     if (order.isLeft === true) return;
     /** With actions, a concurrent request is a fault too, although no event is marked with it. */
     const mayHaveMetRequest = order.customer !== undefined && context.faults.injectedCount > 0;
@@ -145,7 +148,7 @@ export class Session {
       order.isPending = false;
     } else if (this.mayRepeat(order, verb) && !this.isLeftToWorker(order)) {
       await this.sendOnce(order, verb);
-      await awaitQuiet(context);
+      await settle(context);
     }
   }
 

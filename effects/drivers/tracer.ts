@@ -5,6 +5,7 @@
  */
 import { preciseTime } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Scheduler } from '../clock/scheduler.ts';
 import { type Effect, isLocal } from '../file/spec.ts';
 import type { Event } from '../history/events.ts';
 import { openRequests } from '../history/lanes.ts';
@@ -16,6 +17,7 @@ interface Host {
   readonly events: readonly Event[];
   readonly target: Program | undefined;
   readonly signal: AbortSignal;
+  readonly scheduler: Scheduler;
 }
 
 /** After so many sightings, a record that is not read by SQL is read only once more, at the end of the run. */
@@ -71,7 +73,7 @@ export class Tracer {
     if (this.isReading) return;
     this.isReading = true;
     try {
-      const [from, values] = [preciseTime(), await this.read()];
+      const [from, values] = [preciseTime(), await this.context.scheduler.holding(this.read)];
       if (values !== undefined) this.sightings.push({ from, to: preciseTime(), values });
     } catch (error) {
       if (!(error instanceof CouldNotRun) && !this.context.signal.aborted) throw error;

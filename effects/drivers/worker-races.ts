@@ -7,27 +7,23 @@
  */
 
 import type { FaultName } from '../../harness/search/faults.ts';
-import { breathe, preciseTime } from '../../io/clock.ts';
 import { allowed, formOf } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn } from '../history/events.ts';
 import { firstJobCallIn, isJobCall } from '../history/jobs.ts';
-import { statementAt, withCompanion } from '../history/points.ts';
+import { withCompanion } from '../history/points.ts';
 import { type Arrival, CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { COPY } from './concurrent-requests.ts';
-import type { QueuedWork } from './queued-work.ts';
 import type { RunParts } from './run-parts.ts';
+import { holdForRival, patienceFor } from './short-waits.ts';
 import type { Workers } from './workers.ts';
 
 interface Host extends RunParts {
   readonly workers: Workers;
-  readonly queue: QueuedWork;
 }
 
 /** Who goes on while a call is held, as the ids of fault points have it. */
 const THE_WORKER = 'the worker';
 const ANOTHER_CONSUMER = 'another consumer';
-
-const LOOK_MS = 20;
 
 export class WorkerRaces {
   /** Two consumers were at work on jobs at the same time. */
@@ -40,8 +36,12 @@ export class WorkerRaces {
   sendCopy: (() => Promise<unknown>) | undefined;
   private readonly context: Host;
   private readonly openRequests = new Set<Promise<unknown>>();
-  /** The calls that `awaitResponses` holds, each with the function that lets it go on. */
-  private readonly heldJobs = new Map<Arrival, () => void>();
+  /** For each call that `awaitResponses` holds, the function that lets it go on. */
+  private readonly heldJobs = new Set<() => void>();
+  /** Its key in `requestMs`. */
+  private latestRequest: string | undefined;
+  /** Set while the worker is paused. */
+  private resume: (() => void) | undefined;
   private readonly offeredPlaces = new Set<string>();
   /** A run has at most one forced race. */
   private state: 'before race' | 'in race' | 'after race' = 'before race';
@@ -50,56 +50,56 @@ export class WorkerRaces {
     this.context = context;
   }
 
-  /** Told of each request, webhook and start of a script. Jobs wait for its end. */
-  track<T>(request: Promise<T>): Promise<T> {
-    if (this.context.spec.worker === undefined) return request;
+  /** Told of each request, webhook and start of a script. Jobs wait for its end, and a paused worker goes on if it has none. */
+  track<T>(request: Promise<T>, name?: string): Promise<T> {
+    const { context } = this;
+    if (context.spec.worker === undefined) return request;
     const ended = request.catch(() => {}).finally(() => this.openRequests.delete(ended));
     this.openRequests.add(ended);
+    this.latestRequest = name;
+    const resumeIfStuck = () => this.openRequests.has(ended) && this.resumeWorker();
+    if (this.resume !== undefined)
+      void context.scheduler.advance({ mostMs: patienceFor(name, context), until: ended }).then(resumeIfStuck);
     return request;
   }
 
   /**
-   * Holds a call of a job until the open requests have their responses. The call goes on earlier if a request seems to wait for
-   * this very job, or at `releaseHeldJobs`.
+   * Holds a call of a job until the open requests have their responses. The call goes on earlier at `releaseHeldJobs`, or if there
+   * has been no news for `limits.rivalMs`, since a request may be waiting for this very job.
    */
-  async awaitResponses(arrival: Arrival): Promise<void> {
+  async awaitResponses(): Promise<void> {
     const { context, openRequests } = this;
-    if (context.polls.isLearningRoutine) return;
-    context.queue.noteArrival(arrival);
     const hasTimePassed = context.time?.jumpMs !== undefined;
-    if (openRequests.size === 0 || this.state === 'in race' || this.isHoldingPointless || hasTimePassed) return;
+    const isFree = context.polls.isLearningRoutine || this.state === 'in race' || hasTimePassed;
+    if (openRequests.size === 0 || isFree || this.isHoldingPointless) return;
     const awaited = [...openRequests];
     let isReleased = false;
-    const released = new Promise<void>((resolve) => this.heldJobs.set(arrival, resolve)).then(() => {
+    const released = new Promise<void>((resolve) => this.heldJobs.add(resolve)).then(() => {
       isReleased = true;
     });
-    const wait = this.unlessStuck(Promise.race([Promise.all(awaited), released]));
-    const haveEnded = await wait.finally(() => this.heldJobs.delete(arrival));
+    const { rivalMs, runMs } = context.spec.limits;
+    const until = Promise.race([Promise.all(awaited), released]);
+    await context.scheduler.advance({ calmMs: rivalMs, mostMs: Math.max(rivalMs, runMs), until, mayEndRestless: true });
     if (isReleased) return;
-    if (!haveEnded) this.hasHeldJobInVain = true;
+    this.hasHeldJobInVain ||= awaited.some((request) => openRequests.has(request));
     /** The job's further calls do not wait for these requests again. */
     for (const request of awaited) openRequests.delete(request);
   }
 
-  /**
-   * Lets the jobs go on that are held for a response. If there are any, the promise must be awaited before the clock counts the
-   * calls that stay held.
-   */
-  releaseHeldJobs(): Promise<void> | undefined {
-    if (this.heldJobs.size === 0) return undefined;
-    for (const release of this.heldJobs.values()) release();
-    return breathe();
+  /** Lets the jobs go on that are held for a response. */
+  releaseHeldJobs(): void {
+    for (const release of this.heldJobs) release();
+    this.heldJobs.clear();
   }
 
-  /**
-   * A clock stands still for a call that comes during a wait. If that call is a job which is held for a response, the request
-   * could not get on, and the job would be let go. So during this work, time passes although jobs are held.
-   */
-  keepingJobsHeld<T>(work: () => Promise<T>): Promise<T> {
-    /** The clock counts a call to a provider twice: as held, and as open. */
-    const weightOf = ({ place }: Arrival) => (statementAt(place) === undefined ? 2 : 1);
-    const count = () => [...this.heldJobs.keys()].reduce((sum, arrival) => sum + weightOf(arrival), 0);
-    return this.context.time?.keeper.ignoring(count, work) ?? work();
+  /** Suspends the worker's processes, as a busy machine may. They go on at `resumeWorker`, or if a request waits for them. */
+  pauseWorker(): void {
+    this.resume ??= this.context.workers.pause();
+  }
+
+  resumeWorker(): void {
+    this.resume?.();
+    this.resume = undefined;
   }
 
   /**
@@ -142,12 +142,12 @@ export class WorkerRaces {
 
   /** While a call of a job is held, every other consumer works on what the queue gives it. */
   letOtherConsumersGoOn(): Promise<void> {
-    const { workers, queue, events } = this.context;
+    const { workers, events } = this.context;
     return this.racing(async () => {
       const firstEvent = events.length;
       workers.startSecond();
-      await queue.letWorkerGoOn();
-      this.hasMissedSecondWorker ||= queue.isSecondWorkerStarting;
+      await this.letWorkerGoOn();
+      this.hasMissedSecondWorker ||= workers.isSecondStarting;
       /**
        * A heartbeat is no second consumer. So only a call to a provider counts, or the statement with which the run's first job
        * began.
@@ -158,14 +158,6 @@ export class WorkerRaces {
       const hasBegunOtherJob = firstJobCallIn(events, firstEvent) !== undefined;
       this.hasSeenTwoConsumers ||= hasBegunOtherJob && callsIn(events.slice(firstEvent)).some(isOfOtherJob);
     });
-  }
-
-  /** Suspends the worker's processes during the work. They are resumed earlier if the work seems to wait for them. */
-  async withWorkerPaused<T>(work: () => Promise<T>): Promise<T> {
-    const resume = this.context.workers.pause();
-    const result = work();
-    await this.unlessStuck(result.catch(() => {})).finally(resume);
-    return result;
   }
 
   /** Marks the work as the run's race, during which `awaitResponses` holds no job. Such calls may be nested. */
@@ -181,8 +173,8 @@ export class WorkerRaces {
     this.context.log.noteInjection('rival', `it lets the worker go on while it holds ${label}`);
     return this.racing(async () => {
       /** A quick worker has begun its job before this write came, and is held for the response. */
-      await this.releaseHeldJobs();
-      await this.context.queue.letWorkerGoOn();
+      this.releaseHeldJobs();
+      await this.letWorkerGoOn(this.context.root?.requestMs?.[this.latestRequest ?? '']);
     });
   }
 
@@ -201,35 +193,26 @@ export class WorkerRaces {
     const { log } = this.context;
     log.noteInjection('rival', `it sends ${COPY} while it holds ${label}`);
     return this.racing(async () => {
-      const isOver = await this.unlessStuck(sendCopy().catch(() => {}));
+      const isOver = await holdForRival(this.context, sendCopy(), this.latestRequest);
       if (isOver) await this.letOtherConsumersGoOn();
       else log.note(CLIENT, `lets ${label} go on, since the second request waits`);
     });
   }
 
   /**
-   * Waits for the work while the worker is held, and returns whether it has ended. It seems to wait for the worker if, for
-   * `limits.rivalMs`, no other process has computed or made a new kind of call. The wait also ends after half of `limits.runMs`.
+   * While a call is held, the worker gets the time in which it took a job in the run without faults. Only if it begins one does it
+   * get the time of that job too, since a longer hold could let a lease expire. `requestMs`: the rest of the request that is held.
    */
-  private async unlessStuck(work: Promise<unknown>): Promise<boolean> {
-    const { spec, deployment, events, signal, pause } = this.context;
-    const callsOfOthers = () => callsIn(events).filter(({ worker }) => worker === undefined);
-    const kindsOfCalls = () => new Set(callsOfOthers().map(({ label }) => label)).size;
-    let isOver = false;
-    const over = work.then(() => {
-      isOver = true;
-    });
-    const giveUpAt = preciseTime() + spec.limits.runMs / 2;
-    let knownKinds = kindsOfCalls();
-    let idleMs = 0;
-    while (!isOver && !signal.aborted && idleMs < spec.limits.rivalMs && preciseTime() < giveUpAt) {
-      await Promise.race([over, pause(LOOK_MS)]);
-      if (isOver) break;
-      if (kindsOfCalls() !== knownKinds) {
-        knownKinds = kindsOfCalls();
-        idleMs = 0;
-      } else if (!deployment.isComputingBesideWorker) idleMs += LOOK_MS;
-    }
-    return isOver;
+  private async letWorkerGoOn(requestMs = 0): Promise<void> {
+    const { scheduler, workers, events, root, spec } = this.context;
+    const { pickupMs = 0, workMs = 0 } = root?.jobTimes ?? {};
+    const { settleMs, repairMs, runMs } = spec.limits;
+    const firstEvent = events.length;
+    const hasBegunJob = () => firstJobCallIn(events, firstEvent) !== undefined;
+    /** An instance that sleeps at its start looks idle, but cannot take part in a race yet. */
+    if (workers.isSecondStarting) await scheduler.hold({ mostMs: repairMs, isOver: () => !workers.isSecondStarting });
+    await scheduler.hold({ mostMs: requestMs + pickupMs, isOver: hasBegunJob });
+    await scheduler.hold({ calmMs: settleMs, mostMs: runMs });
+    if (hasBegunJob() && workMs > settleMs) await scheduler.hold({ mostMs: workMs });
   }
 }

@@ -5,9 +5,9 @@
 import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { signal } from '../../io/launch/tree.ts';
-import { isComputing } from '../clock/threads.ts';
+import { nearHorizonOf } from '../file/horizon.ts';
 import { MINUTE } from '../file/lengths.ts';
-import { SECOND_WORKER, WORKER, type WorkerName } from '../history/events.ts';
+import { callsIn, SECOND_WORKER, WORKER, type WorkerName } from '../history/events.ts';
 import { firstJobCallIn } from '../history/jobs.ts';
 import { CAN_TELL_CALLERS, hasConnection } from '../sandbox/callers.ts';
 import type { Program } from '../sandbox/program.ts';
@@ -15,7 +15,7 @@ import type { RunParts } from './run-parts.ts';
 
 export class Workers {
   /** This run has started the second instance, and not an earlier one. */
-  hasStartedSecond = false;
+  private hasStartedSecond = false;
   private readonly context: RunParts;
   private readonly supervised = new Set<Program>();
   private crashes = 0;
@@ -24,19 +24,30 @@ export class Workers {
     this.context = context;
   }
 
-  /** Whether an instance is using the processor, or has ended and is about to be restarted. */
-  get isBusy(): boolean {
-    const isBusy = ({ process }: Program) => process.exit !== undefined || process.tree().some(isComputing);
-    return this.instances.some(isBusy);
+  /**
+   * Starts the worker, unless an earlier run has left one. No job exists yet, so what it sends at first is its routine. Under the
+   * clock it is left alone for a whole horizon, so that its slow timers are known too.
+   */
+  async ensureRunning(): Promise<void> {
+    const { spec, deployment, scheduler, polls, watchdog } = this.context;
+    if (spec.worker === undefined) return;
+    const running = deployment.workers.get(WORKER);
+    if (running !== undefined) return this.supervise(WORKER, running);
+    this.start(WORKER);
+    watchdog.watch('the start of the worker', false, 2);
+    const mostMs = scheduler.isVirtual ? nearHorizonOf(spec) : spec.limits.settleMs;
+    const { firstSkipAt } = scheduler;
+    await polls.learningRoutine(() => scheduler.advance({ mostMs, grain: 'coarse', shown: 'before news' }));
+    watchdog.throwIfHalted();
+    /** A timer that was late before the first job has done no harm. */
+    scheduler.firstSkipAt = firstSkipAt;
   }
 
-  /** Returns whether it has started the worker. One that an earlier run has left is only supervised. */
-  ensureRunning(): boolean {
-    if (this.context.spec.worker === undefined) return false;
-    const running = this.context.deployment.workers.get(WORKER);
-    if (running === undefined) this.start(WORKER);
-    else this.supervise(WORKER, running);
-    return running === undefined;
+  /** The second instance has sent nothing yet, although the first one has shown that a worker does so without a job. */
+  get isSecondStarting(): boolean {
+    const { deployment, events } = this.context;
+    const hasSent = callsIn(events).some(({ worker }) => worker === SECOND_WORKER);
+    return this.hasStartedSecond && !hasSent && deployment.routine.size > 0;
   }
 
   /** Does nothing unless the file allows several instances. */
@@ -94,7 +105,7 @@ export class Workers {
   private supervise(name: WorkerName, program: Program): void {
     if (this.supervised.has(program)) return;
     this.supervised.add(program);
-    const { until, time, events, now } = this.context;
+    const { until, time, events, now, scheduler } = this.context;
     const [firstEvent, startedAt] = [events.length, now()];
     /**
      * Many workers exit with 0 after some jobs or minutes, and leave their next start to a supervisor. Such a *retirement* is
@@ -106,7 +117,7 @@ export class Workers {
       (now() - startedAt >= MINUTE || firstJobCallIn(events, firstEvent) !== undefined);
     /** No time passes until the worker is running again, unless a fault keeps it down. */
     const restartWhenGone = async () => {
-      await (time?.keeper.holding(() => program.exited) ?? program.exited);
+      await scheduler.holding(() => program.exited);
       await time?.downtime;
       this.restart(name, program, hasRetired());
     };
@@ -121,7 +132,7 @@ export class Workers {
    * tested.
    */
   private restart(name: WorkerName, ended: Program, hasRetired: boolean): void {
-    const { spec, isFaultless, log, processes, provider, watchdog, time, deployment } = this.context;
+    const { spec, isFaultless, log, processes, provider, watchdog, scheduler, deployment } = this.context;
     watchdog.throwIfHalted();
     /** The report warns of each dead process that is still in `lasting`. So one that is not to blame is taken out. */
     if (hasRetired) {
@@ -130,7 +141,7 @@ export class Workers {
     } else if (!ended.isKilled) {
       const how = `${ended.exit?.text}: ${ended.said}`;
       /** The worker may have a watchdog of its own, which takes a long step of the clock for a hang and ends the process. */
-      const isDueToClock = time?.isPassing === true && time.keeper.hasJustSkipped;
+      const isDueToClock = scheduler.hasJustSkipped;
       if (isDueToClock) deployment.lasting.delete(ended);
       else this.crashes++;
       const isWithoutCause = isFaultless && spec.server !== undefined;

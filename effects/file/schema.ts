@@ -360,19 +360,25 @@ export const effectsFileSchema = z.strictObject({
         .min(1)
         .max(3_600_000)
         .optional()
-        .describe('How long a concurrent request may be idle before the paused one goes on. The default is 1000.'),
+        .describe(
+          'How much longer than alone a concurrent request may take, before the paused one goes on. The default is 1000.',
+        ),
       repairMs: z
         .int()
         .min(0)
         .max(3_600_000)
         .optional()
-        .describe('How long the harness waits for background work that is missing. The default is 10000.'),
+        .describe(
+          'How long an invariant may be false while the program mends it; by default 30000. In real time it is the horizon, by default 10000.',
+        ),
       settleMs: z
         .int()
         .min(0)
         .max(3_600_000)
         .optional()
-        .describe('How long the program must do nothing to count as idle. The default is 500.'),
+        .describe(
+          'How long the program must do nothing new, before the client goes on after a job or a webhook. The default is 500.',
+        ),
     })
     .optional()
     .describe('Timeouts, in milliseconds, and other limits.'),

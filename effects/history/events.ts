@@ -93,6 +93,8 @@ export interface Exposure {
 interface Recorded {
   /** When it was recorded. Such times serve only to order the events. A note that a report adds at the end has none. */
   at?: number;
+  /** What the program's clock showed then, in ms since 1970. */
+  clockMs?: number;
   /** It is a poll, or a job that found nothing to do, while the clock was being advanced. Reports leave it out. */
   isIdle?: true;
 }
@@ -200,7 +202,7 @@ export interface NoteEvent extends Recorded {
   readonly isExpiry?: true;
   /** The client injects a fault of its own here. */
   readonly isInjection?: true;
-  /** It says that the harness has waited `limits.repairMs` for the worker to make what is missing. */
+  /** It says that the harness has waited in vain for the program to make what is missing. */
   readonly isEndOfWait?: true;
   /** It tells what the program's books had in the end. */
   readonly isBookReading?: true;

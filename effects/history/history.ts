@@ -4,7 +4,7 @@
  */
 import type { FaultName } from '../../harness/search/faults.ts';
 import type { WritingVerb } from '../file/spec.ts';
-import { type Change, CLOCK, type Event, type Outcome, type State } from './events.ts';
+import type { Change, Event, Outcome, State } from './events.ts';
 
 export interface History {
   readonly events: readonly Event[];
@@ -18,7 +18,7 @@ export interface History {
   readonly isFaultless: boolean;
   /** What the client did to a request. The faults at the program's calls are in the events. */
   readonly clientFault: FaultName | null;
-  /** The fault `time-passes` has made the clock jump. */
+  /** The fault `time-passes` has made the clock jump, or the client has waited for longer than it had to. */
   readonly hasClockJumped: boolean;
   /** The run's outage was made longer than usual, so that the program would give up. */
   readonly hasLongOutage?: boolean;
@@ -89,8 +89,8 @@ export interface Operation {
 export interface Snapshot {
   /**
    * `start`: after the steps of `given`, before the first action.
-   * `idle`: under a clock, where a run without one would have ended.
-   * `before-clock`: under a clock, just before the time at the end of the run passes.
+   * `idle`: while the horizon passes. It is kept only if it shows a violation that counts by then.
+   * `before-clock`: before time passes in which a hold may expire.
    * `end`: when all is over.
    */
   readonly moment: 'start' | 'idle' | 'before-clock' | 'end';
@@ -130,11 +130,11 @@ export interface Aside extends Span {
   readonly kind: 'given' | 'recover' | 'query';
 }
 
-/** A call got a fault, the client injected one, or the clock moved. */
+/** A call got a fault, the client injected one, or the clock jumped. */
 export const hasFaultIn = (events: readonly Event[]): boolean =>
   events.some((event) =>
     event.type === 'note'
-      ? event.isInjection === true || event.party === CLOCK
+      ? event.isInjection === true || event.delayMs !== undefined
       : event.type === 'call' && event.fault !== null,
   );
 

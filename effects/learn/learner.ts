@@ -49,7 +49,9 @@ export function played(
   file: EffectsFile,
   { schedule = [], root, ...rest }: Playing,
 ): Promise<Run | undefined> {
-  const player = new EffectsPlayer({ ...place, ...rest, spec: specOf(file) });
+  /** A draft is played to watch the program, and that must not happen twice because a run is tried again in real time. */
+  const whyRealTime = file.clock === undefined ? 'a file is being drafted' : undefined;
+  const player = new EffectsPlayer({ ...place, ...rest, whyRealTime, spec: specOf(file) });
   return player.play(schedule, root).finally(() => player.close());
 }
 

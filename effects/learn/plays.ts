@@ -9,10 +9,10 @@ import { orderOf } from '../drivers/client-order.ts';
 import { Customer } from '../drivers/customer.ts';
 import { type Driver, EMPTY_RECORDING } from '../drivers/driver.ts';
 import { read, take, Unprepared } from '../drivers/queries.ts';
-import { awaitQuiet } from '../drivers/quiet.ts';
 import type { RunContext } from '../drivers/run-context.ts';
-import { Session } from '../drivers/session.ts';
+import { Session, type SessionObserver } from '../drivers/session.ts';
 import { deliverLateCalls } from '../drivers/settling.ts';
+import { settle } from '../drivers/short-waits.ts';
 import { type Effect, routeFrom } from '../file/spec.ts';
 import {
   type CallEvent,
@@ -33,12 +33,20 @@ import type { Template } from './templates.ts';
 
 export type Work = (session: Session) => Promise<void>;
 
+/** A draft has no records yet, and its plays send no action whose promises are awaited. */
+const NOTHING_TO_READ: SessionObserver = {
+  recorded: () => EMPTY_RECORDING,
+  read: async (moment) => ({ moment, eventCount: 0, records: [], invariants: [] }),
+  keep: () => {},
+  isKeepingBack: () => false,
+};
+
 export const playOf =
   (work: Work) =>
   (context: RunContext): Driver => ({
     subjectOf: () => context.order,
     async run() {
-      const session = new Session(context, httpClient, async () => EMPTY_RECORDING);
+      const session = new Session(context, httpClient, NOTHING_TO_READ);
       await session.process.ensureRunning();
       await work(session);
       return EMPTY_RECORDING;
@@ -156,7 +164,7 @@ export async function rehearse(
     answered(200);
     found.signs.set(part.template, relayedSigns(json, callsIn(context.events.slice(from)), context.spec.services));
     await session.deliveries.flush();
-    if (part.kind === 'action') await awaitQuiet(context);
+    if (part.kind === 'action') await settle(context);
     await deliverLateCalls(context);
     found.changes.set(part.template, context.events.slice(from).flatMap(changesIn));
     if (part.kind === 'action' && done.push(part) > 0) await sample();

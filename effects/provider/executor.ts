@@ -1,6 +1,7 @@
 /** The faults at a program's calls in one run: how long each lasts, and whom it kills. It knows no protocol. */
 import { execute } from '../../harness/search/executor.ts';
 import { CALL_FAULTS, type CallFault, type CallFaultName, NO_FAULT } from '../../harness/search/faults.ts';
+import type { Scheduler } from '../clock/scheduler.ts';
 import type { OutageLimits } from '../file/outages.ts';
 import type { Spec } from '../file/spec.ts';
 import type { CallEvent, WorkerName } from '../history/events.ts';
@@ -29,10 +30,7 @@ export interface Conditions {
   outageLimitsOf(fault: CallFaultName): OutageLimits;
   /** On the program's clock, in ms since 1970. */
   now(): number;
-  /** Resolves after the time, or when the run is over. */
-  pause(ms: number): Promise<void>;
-  /** Keeps a call waiting for so long, or until `closed` resolves. Under a clock, that takes no real time. */
-  delay(ms: number, closed: Promise<unknown>): Promise<unknown>;
+  readonly scheduler: Pick<Scheduler, 'hold' | 'after'>;
 }
 
 type FaultedCall = Pick<CallEvent, 'incarnation' | 'worker'> & { readonly fault: CallFaultName | null };
@@ -85,7 +83,10 @@ export class Executor {
     const { run } = this;
     const { fault, incarnation, worker } = call;
     return execute(rowOf(fault), {
-      wait: (row) => (isSlow(row) ? run.delay(run.spec.limits.slowMs, connection.closed()) : run.pause(KILL_LATER_MS)),
+      wait: (row) =>
+        run.scheduler.hold(
+          isSlow(row) ? { mostMs: run.spec.limits.slowMs, until: connection.closed() } : { mostMs: KILL_LATER_MS },
+        ),
       carryOut: ({ effect }) => (effect === 'late' ? this.postpone(connection) : connection.carryOut(effect)),
       kill: () => run.incarnation === incarnation && run.killCaller(worker),
       answer: ({ reply }) => connection.answer(reply),
@@ -109,7 +110,8 @@ export class Executor {
     const { run } = this;
     const { lateMs } = run.spec.limits;
     this.late.add(connection);
-    if (Number.isFinite(lateMs)) void run.pause(lateMs).then(() => run.signal.aborted || this.deliver(connection));
+    if (Number.isFinite(lateMs))
+      void run.scheduler.after(lateMs).then(() => run.signal.aborted || this.deliver(connection));
   }
 
   private deliver(connection: Connection): void {

@@ -5,6 +5,7 @@ import { CALL_FAULT_NAMES, type CallFaultName, faultNamed } from '../../harness/
 import { preciseTime } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { isNestedTooDeeply, MAX_NESTING } from '../../io/values.ts';
+import type { Scheduler } from '../clock/scheduler.ts';
 import { type Time, WAITS, type Wait } from '../clock/time.ts';
 import { type Lookups, nearestOf } from '../file/lookups.ts';
 import { allowed, type Effect, isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
@@ -47,7 +48,8 @@ export interface Host extends Conditions {
   /** Holds a call while another request runs. */
   meet(arrival: Arrival): Promise<void>;
   readonly workers: { ownerOf(socket: Socket | null): WorkerName | undefined };
-  readonly polls: { noticeCall(place: string): void };
+  readonly polls: { noticeCall(place: string): void; readonly isLearningRoutine: boolean };
+  readonly scheduler: Scheduler;
   /** The run cannot be judged. */
   refuse(error: CouldNotRun): void;
   flooded(): void;
@@ -105,10 +107,6 @@ export class Provider {
     this.backends = new Map(host.spec.services.map((each) => [each.name, new Backend(each, this.ledger, host.signal)]));
   }
 
-  get openCalls(): number {
-    return this.open.size;
-  }
-
   get things(): readonly Thing[] {
     return this.ledger.things;
   }
@@ -151,7 +149,10 @@ export class Provider {
   receive(service: string, raw: RawRequest, response: ServerResponse): void {
     const backend = this.backends.get(service);
     /** A program that polls must not reach the limit only because the harness waits for it. */
-    if (!this.host.time?.isPassing && (this.host.phase !== 'background' || raw.method !== 'GET')) this.calls++;
+    const { time, phase, polls, scheduler } = this.host;
+    const isIdle = phase === 'background' || polls.isLearningRoutine;
+    const mayBePoll = time?.isPassing === true || (isIdle && (raw.method === 'GET' || scheduler.isLate));
+    if (!mayBePoll) this.calls++;
     if (backend === undefined || this.calls > this.host.spec.limits.calls) {
       response.destroy();
       this.host.flooded();
@@ -189,9 +190,9 @@ export class Provider {
     await this.outbox?.drain();
   }
 
-  /** Only the clock moves the time of events, so whether two have the same second does not depend on the machine. */
+  /** Only a written `clock` moves the time of events, so whether two have the same second does not depend on the machine. */
   private stamp(): number {
-    const { offset } = this.host.deployment;
+    const offset = this.host.time === undefined ? 0 : this.host.deployment.offset;
     this.epoch ??= 1000 * Math.floor(this.host.now() / 1000) - offset;
     return Math.floor((this.epoch + offset) / 1000);
   }
@@ -209,8 +210,6 @@ export class Provider {
     const { time, spec } = this.host;
     const isGone = () => response.destroyed;
     const jumped = time?.jumpMs;
-    /** The clock must count this call among the open ones, which it is after its first `await`. */
-    if (time !== undefined) await Promise.resolve();
     await this.host.meet({ place: name, label, isWrite: isProviderWrite(name), worker, isGone });
     const wait = time?.at(name, waits, effect);
     if (wait === 'a slow request') await time?.hold(label, isGone);
@@ -341,8 +340,7 @@ export class Provider {
     },
   ): Recorded {
     const { incarnation, phase } = this.host;
-    if ((this.host.spec.actions.length > 0 || this.host.time) && (about.verb === null || isRead(about.verb)))
-      this.host.polls.noticeCall(name);
+    if (about.verb === null || isRead(about.verb)) this.host.polls.noticeCall(name);
     const fault = this.executor.faultFor(name, about.subject, faults, worker !== undefined);
     const unanswered = { changes: [], isReplay: false, outcome: 'unknown', reply: '' } as const;
     const event: Recorded = {

@@ -17,6 +17,8 @@ export class Program {
   readonly process: Process;
   /** Resolves when nothing of it is left. */
   readonly exited: Promise<Exit>;
+  /** Resolves when the wait for what it has left running begins, if there is one. */
+  readonly lingering: Promise<void>;
   exit: Exit | undefined;
   /** The harness has killed it. */
   isKilled = false;
@@ -30,10 +32,15 @@ export class Program {
       size += length;
     };
     this.process = new Process({ ...launch, kind: 'program', answers: true, printed });
+    let noteLingering = () => {};
+    this.lingering = new Promise((resolve) => {
+      noteLingering = resolve;
+    });
     this.exited = this.process.exited.then(async ({ code, text }) => {
-      if (linger !== undefined && !this.isKilled && this.descendants().length > 0)
+      if (linger !== undefined && !this.isKilled && this.hasLeftProcesses)
         await new Promise<void>((resolve) => {
           this.endLinger = resolve;
+          noteLingering();
           linger().then(resolve, () => resolve());
         });
       const closed = this.process.kill();
@@ -48,6 +55,11 @@ export class Program {
 
   get isRunning(): boolean {
     return !this.isKilled && this.process.exit === undefined;
+  }
+
+  /** Asked once it has exited. */
+  get hasLeftProcesses(): boolean {
+    return this.descendants().length > 0;
   }
 
   async kill(): Promise<void> {

@@ -37,10 +37,8 @@ export type Part = {
   | 'grain'
   | 'traced'
   | 'pollingTransactions'
-  | 'earlyActions'
-  | 'awaitedActions'
-  | 'joblessActions'
-  | 'skipsWaitForPayment'
+  | 'gaps'
+  | 'isClientLate'
   | 'isOutageLong'
 >;
 

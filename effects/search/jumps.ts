@@ -27,13 +27,16 @@ export class Jumps {
   private readonly confirmed = new Set<string>();
   /** The grain in which a jump must fail to count. It becomes fine once coarse steps have made a run without a jump fail wrongly. */
   private confirmingGrain: Grain = 'medium';
+  /** Even without faults the program works only in fine steps, as one does that counts its sleeps. */
+  private needsFineSteps = false;
 
-  /** Every schedule comes this way, also one without a jump or without a clock. */
+  /** Every schedule comes this way, also one without a jump, or in real time. */
   async play(schedule: FaultSchedule, play: Play): Promise<Run | undefined> {
     const jump = schedule.find(({ fault }) => fault === 'time-passes');
     const knownMs = jump?.ms ?? this.shortestBySchedule.get(scheduleText(schedule));
     if (knownMs !== undefined) return play(withJump(schedule, knownMs), this.confirmingGrain);
 
+    if (jump === undefined && this.needsFineSteps) return play(schedule, 'fine');
     const longest = await play(schedule, 'coarse');
     if (longest?.time === undefined) return longest;
     if (!fails(longest)) return this.withShorterJumps(schedule, longest, play);
@@ -63,6 +66,7 @@ export class Jumps {
     if (run.time?.hasSkipped !== true || run.broken.every((id) => this.confirmed.has(id))) return run;
     const fine = await play(schedule, 'fine');
     if (!fails(fine)) this.confirmingGrain = 'fine';
+    this.needsFineSteps ||= !fails(fine) && schedule.length === 0;
     for (const id of fine?.broken ?? []) this.confirmed.add(id);
     return fine;
   }

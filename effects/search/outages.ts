@@ -40,5 +40,5 @@ function needsLongOutage(usual: Run, { schedule }: Part, spec: Spec): boolean {
   if (outage === undefined || otherFaults.length > 0) return false;
   const hasPassed = usual.broken.length === 0 && usual.unjudged === null;
   if (!hasPassed || usual.hasOutlastedOutage !== true) return false;
-  return !isDeepStrictEqual(longOutageOf(spec, outage.fault), usualOutageOf(spec));
+  return !isDeepStrictEqual(longOutageOf(spec, outage.fault, usual.time !== undefined), usualOutageOf(spec));
 }

@@ -5,7 +5,7 @@ import { effortSchema } from '../../properties/results/effort.ts';
 
 export const ROLE = 'effects';
 /** The version of the suite. It rises with every change of what is tried or checked. */
-export const SUITE = '0.5';
+export const SUITE = '0.6';
 
 const text = z.string().max(4_096);
 
@@ -44,6 +44,8 @@ export const effectsPlanSchema = z.strictObject({
   /** Heuristics may leave schedules out, which `--all` forbids. */
   isPruned: z.boolean(),
   powerLoss: z.literal(true).optional(),
+  /** The user has switched the clock off. */
+  realTime: z.literal(true).optional(),
   /** How many schedules with three faults are drawn. */
   samples: z.int().min(0),
   seed: text,

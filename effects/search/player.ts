@@ -2,7 +2,7 @@
  * The player runs a schedule when the search asks for it. It owns what outlives a run: the jobs (one for each run that may go on at
  * the same time), their ports, clocks and database servers, and a temporary folder.
  *
- * One schedule may take several runs. From the outside in, it goes through `outages.ts`, `jumps.ts`, `missing-sync.ts` and
+ * One schedule may take several runs. From the outside in, it goes through `gap-search.ts`, `outages.ts`, `jumps.ts`, `missing-sync.ts` and
  * `reuse.ts`, each of which may run it again, and ends at a `Job`.
  */
 import { mkdtempSync, realpathSync } from 'node:fs';
@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import type { FaultSchedule } from '../../harness/search/faults.ts';
 import { killStrays } from '../../io/launch/process.ts';
 import { Followers } from '../clock/followers.ts';
+import { RESTLESS } from '../clock/scheduler.ts';
 import { SharedClock } from '../clock/shared-clock.ts';
 import { Database } from '../database/database.ts';
 import { DatabaseServer } from '../database/server.ts';
@@ -19,13 +20,15 @@ import type { Spec } from '../file/spec.ts';
 import { parsePoint } from '../history/points.ts';
 import { removeFolder, startJanitor } from '../sandbox/janitor.ts';
 import { Site } from '../sandbox/site.ts';
+import { playAtItsGaps } from './gap-search.ts';
 import { Job, type JobOptions, type Part } from './job.ts';
 import { Jumps } from './jumps.ts';
 import { withMissingSync } from './missing-sync.ts';
 import { playOutlastingRetries } from './outages.ts';
+import { mayWorkInRealTime, underClockText, WORKS_ONLY_SO, whyClockCannotWork } from './real-time.ts';
 import { isReused, Reuse } from './reuse.ts';
 import { playRoot } from './root.ts';
-import type { Run } from './run.ts';
+import { hasPassed, type Run } from './run.ts';
 
 export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly spec: Spec;
@@ -36,22 +39,15 @@ export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly isPruned?: boolean;
   /** One process may serve many schedules, if the file allows it. */
   readonly mayReuse?: boolean;
+  /** It plays saved failures. */
+  readonly isReplay?: boolean;
+  /** Set if the clock must not be used. */
+  readonly whyRealTime?: string | undefined;
   /** How many runs may go on at the same time. */
   readonly jobs?: number;
   readonly signal?: AbortSignal | undefined;
   readonly watcher?: Watcher;
   readonly supervisor?: JobOptions['supervisor'];
-}
-
-/** Why the file's `clock` cannot be used: the program relies on a server that the harness does not start. */
-function whyClockCannotWork({ database, server, services, allow = [] }: Spec): string | undefined {
-  const external = services.find(({ upstream, run }) => upstream !== undefined && run === undefined);
-  const outsider =
-    (database?.server && 'your own database server') ??
-    (server?.url && 'a server that is running already') ??
-    (external && `the upstream of ${external.name}`) ??
-    (allow.length > 0 ? `the server at ${allow[0]} ("allow")` : undefined);
-  return outsider && `${outsider} does not follow the clock: only what the harness starts does`;
 }
 
 export class EffectsPlayer {
@@ -62,20 +58,22 @@ export class EffectsPlayer {
   private readonly idleJobs: Job[] = [];
   /** The jobs that were set up during the run without faults, and have not been used yet. */
   private spareJobs: Promise<Job>[] | undefined;
-  /** All jobs share one database server, except under a clock, where each has its own. */
+  /** Under the clock each job has its own database server. In real time all share one. */
   private readonly databases: DatabaseServer[] = [];
   private readonly clocks: Followers[] = [];
   /** With `--power-loss`: the files whose loss has caused a failure. */
   private readonly culprits = new Set<string>();
   private readonly jumps = new Jumps();
-  /** Why the file's clock cannot be used, as far as the file or the run without faults has shown that. */
-  private unclocked: string | undefined;
+  /** Why the clock is not used, as far as the options, the file or the run without faults have shown that. */
+  private knownWhyRealTime: string | undefined;
+  /** The run without faults is being tried in real time, and the clock may still be used after it. */
+  private isTryingRealTime = false;
   private readonly reuse: Reuse | undefined;
 
   constructor(options: PlayerOptions) {
     const { spec, mayReuse = false } = options;
     this.options = options;
-    this.unclocked = spec.clock && whyClockCannotWork(spec);
+    this.knownWhyRealTime = options.whyRealTime ?? whyClockCannotWork(spec);
     this.reuse = mayReuse && isReused(spec) ? new Reuse(spec) : undefined;
     /** This cleans up if the harness exits before `close` is called. */
     process.once('exit', this.removeAll);
@@ -91,7 +89,7 @@ export class EffectsPlayer {
     isRepeat = false,
     traced?: string,
   ): Promise<Run | undefined> => {
-    const { spec, jobs = 1 } = this.options;
+    const { spec, jobs = 1, isReplay = false } = this.options;
     const playWithJumps = (part: Part) =>
       this.jumps.play(part.schedule, (scheduleWithJump, grain) => {
         const needsNewProcess = isRepeat || grain !== 'coarse';
@@ -99,19 +97,37 @@ export class EffectsPlayer {
       });
     const { scope } = parsePoint(schedule[0]?.at ?? '');
     const action = spec.actions.find(({ name }) => name === scope) ?? spec.actions[0];
-    this.unclocked ??= root?.unclocked;
-    const unclocked = this.whyUnclocked();
-
     const isRoot = root === undefined && schedule.length === 0;
-    const run = isRoot
-      ? await playRoot(spec, jobs, playWithJumps)
-      : await playOutlastingRetries({ schedule, root, action }, spec, playWithJumps);
+    const playWithOutages = (part: Part) => playOutlastingRetries(part, spec, playWithJumps);
+    const playOnce = () =>
+      isRoot
+        ? playRoot(spec, jobs, playWithJumps)
+        : playAtItsGaps({ schedule, root, action }, isReplay, playWithOutages);
 
-    if (unclocked !== undefined) return run && { ...run, unclocked };
+    this.knownWhyRealTime ??= root?.whyRealTime ?? root?.unclocked;
+    const whyRealTime = this.whyRealTime();
+    const run = await playOnce();
+    if (run === undefined) return undefined;
+    if (whyRealTime !== undefined) return { ...run, whyRealTime, ...(spec.clock && { unclocked: whyRealTime }) };
+
+    /** A file that does not ask for the clock must not be left without a verdict because of it. */
+    const isClockOptional = spec.clock === undefined;
+    if (isClockOptional && run.unjudged?.includes(RESTLESS)) this.knownWhyRealTime ??= RESTLESS;
     /** Once a process is seen to ignore the clock, this schedule and all later ones are run without it. */
-    const hasClockFailedMeanwhile = this.whyUnclocked() !== undefined;
-    return hasClockFailedMeanwhile ? this.play(schedule, root, isRepeat, traced) : run;
+    if (this.whyRealTime() !== undefined) return this.play(schedule, root, isRepeat, traced);
+    return isRoot && !isRepeat && isClockOptional ? this.inRealTimeIfOnlyThatWorks(run, playOnce) : run;
   };
+
+  private async inRealTimeIfOnlyThatWorks(root: Run, playAgain: () => Promise<Run | undefined>): Promise<Run> {
+    if (!mayWorkInRealTime(root)) return root;
+    this.isTryingRealTime = true;
+    const real = await playAgain().finally(() => {
+      this.isTryingRealTime = false;
+    });
+    if (real === undefined || !hasPassed(real)) return root;
+    this.knownWhyRealTime = WORKS_ONLY_SO;
+    return { ...real, whyRealTime: WORKS_ONLY_SO, warnings: [...real.warnings, underClockText(root)] };
+  }
 
   /** Warnings about what has changed on the user's own database server during the search. */
   async takeServerChanges(): Promise<readonly string[]> {
@@ -128,8 +144,8 @@ export class EffectsPlayer {
     this.removeAll();
   }
 
-  private whyUnclocked(): string | undefined {
-    return this.unclocked ?? this.clocks.find(({ whyNot }) => whyNot !== undefined)?.whyNot;
+  private whyRealTime(): string | undefined {
+    return this.knownWhyRealTime ?? this.clocks.find(({ whyNot }) => whyNot !== undefined)?.whyNot;
   }
 
   private async playOnJob(part: Part, needsNewProcess: boolean): Promise<Run | undefined> {
@@ -166,19 +182,19 @@ export class EffectsPlayer {
     this.sites.push(site);
     await site.open(isContained);
 
-    const hasClock = spec.clock !== undefined && !this.whyUnclocked();
+    const hasClock = this.whyRealTime() === undefined;
     const ownFollowers = hasClock ? new Followers(new SharedClock(this.folder)) : undefined;
     if (ownFollowers !== undefined) this.clocks.push(ownFollowers);
     /** The job asks before each run, since the clock may have been given up since the last one. */
     const followers = () => {
-      if (this.whyUnclocked() === undefined) return ownFollowers;
+      if (this.whyRealTime() === undefined && !this.isTryingRealTime) return ownFollowers;
       ownFollowers?.clock.reset();
       return undefined;
     };
 
     const needsOwnServer = hasClock || this.databases.length === 0;
     if (spec.database !== undefined && needsOwnServer)
-      this.databases.push(new DatabaseServer(spec.database, this.folder, followers()?.clock.environment));
+      this.databases.push(new DatabaseServer(spec.database, this.folder, ownFollowers?.clock.environment));
     const server = this.databases.at(-1);
     if (startsDatabase) await server?.account().catch(() => {});
 

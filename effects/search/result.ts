@@ -22,7 +22,7 @@ import { withJump } from './jumps.ts';
 import { isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOnLevel } from './levels.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import type { Run } from './run.ts';
-import { NO_JOB, ONE_CONSUMER, TIMELESS } from './scope.ts';
+import { COUNTED_SLEEPS, LATE_WORK, NO_JOB, ONE_CONSUMER, TIMELESS } from './scope.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -68,7 +68,11 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
   const rows = ruleCases.map(({ id, title, hint }) => ({ id, title, hint, clauses: [parseCaseId(id).rule] }));
   const isFullPass = failures.length === 0 && blocker === undefined && !gaps.some(({ isDecisive }) => isDecisive);
   const power = plan.powerLoss === true ? powerCoverageOf(nodes, whyNoPower) : undefined;
-  const options = [...(plan.isContained ? [] : ['--no-contain --yes-sandbox']), ...(power ? ['--power-loss'] : [])];
+  const options = [
+    ...(plan.isContained ? [] : ['--no-contain --yes-sandbox']),
+    ...(power ? ['--power-loss'] : []),
+    ...(plan.realTime ? ['--real-time'] : []),
+  ];
   const notedGaps = blocker === undefined ? gaps.filter(({ isDecisive }) => !isDecisive) : [];
   const result: ConformanceResult = {
     target: plan.target,
@@ -210,22 +214,35 @@ function timerWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
 function limitationsOf(plan: EffectsPlan, nodes: readonly Node<Run>[]): readonly string[] {
   const hasTwoConsumers = nodes.some(({ run }) => run.hasTwoConsumers);
   const hasPointInJob = nodes.some(({ run }) => run.hasPointInJob);
+  const isRealTime = timeOf(nodes)?.mode === 'real';
   const limitations = plan.limitations
     .filter((each) => each !== ONE_CONSUMER || !hasTwoConsumers)
-    .filter((each) => each !== NO_JOB || !hasPointInJob);
+    .filter((each) => each !== NO_JOB || !hasPointInJob)
+    .filter((each) => each !== (isRealTime ? COUNTED_SLEEPS : LATE_WORK));
   if (!nodes.some(({ run }) => run.hasBackground)) return limitations;
-  /** A program that works in the background has timers, so the lack of a clock matters most, and moves to the front. */
-  return [...limitations.filter((each) => each === TIMELESS), ...limitations.filter((each) => each !== TIMELESS)];
+  /** A program that works in the background has timers, so what is not seen of them matters most, and moves to the front. */
+  const isAboutTimers = (each: string) => each === TIMELESS || each === LATE_WORK;
+  return [...limitations.filter(isAboutTimers), ...limitations.filter((each) => !isAboutTimers(each))];
+}
+
+/** If one run was in real time, the search is as weak as that. Undefined for the runs of a release that had no horizon. */
+function timeOf(nodes: readonly Node<Run>[]): SearchResult['time'] {
+  const { horizonMs, whyRealTime: why } =
+    (nodes.find(({ run }) => run.whyRealTime !== undefined) ?? nodes[0])?.run ?? {};
+  if (horizonMs === undefined) return undefined;
+  return why === undefined ? { mode: 'virtual', horizonMs } : { mode: 'real', horizonMs, why };
 }
 
 function searchResultOf(plan: EffectsPlan, levels: readonly Level<Run>[]): SearchResult {
   const unreached = levels.flatMap(({ nodes }) => nodes.filter(isUnreached));
+  const time = timeOf(levels.flatMap(({ nodes }) => nodes));
   return {
     subject: plan.subject,
     isContained: plan.isContained,
     isPruned: plan.isPruned,
     isReplay: plan.only !== null,
     seed: plan.seed,
+    ...(time && { time }),
     levels: levels.map(({ faults, possible, planned, nodes }) => ({
       faults,
       possible,

@@ -57,18 +57,8 @@ function needsColdProcess({ schedule: [firstFault], action }: Part, root: Run, c
 
 /** The run without faults for this action. It need not wait for later calls unless the program works in the background. */
 function controlFor(action: Action | undefined, root: Run): Part {
-  const { hasBackground, pollingTransactions, earlyActions, awaitedActions, joblessActions } = root;
-  return {
-    schedule: [],
-    root: undefined,
-    action,
-    isHurried: !hasBackground,
-    pollingTransactions,
-    earlyActions,
-    awaitedActions,
-    joblessActions,
-    skipsWaitForPayment: root.skipsWaitForPayment,
-  };
+  const { hasBackground, pollingTransactions, gaps } = root;
+  return { schedule: [], root: undefined, action, isHurried: !hasBackground, pollingTransactions, gaps };
 }
 
 export class Reuse {

@@ -13,6 +13,7 @@ import { FAULTS } from '../../properties/results/verdict.ts';
 import { rowSchema } from '../advice/rows.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
 import { lookedUpSchema } from '../file/lookups.ts';
+import { gapsSchema } from '../history/gaps.ts';
 
 /** A call or a statement that has made an effect. */
 const writerSchema = z.object({
@@ -28,6 +29,14 @@ const writerSchema = z.object({
   isOfRecover: z.boolean(),
 });
 export type Writer = z.infer<typeof writerSchema>;
+
+const laterGapSchema = z.object({
+  gaps: gapsSchema,
+  /** The ids of the points that a run with these gaps has, and of those that no earlier gap has. */
+  points: z.array(z.string()),
+  ownPoints: z.array(z.string()),
+});
+export type LaterGap = z.infer<typeof laterGapSchema>;
 
 /** Journals store runs, so a field keeps its name, and a new one is optional. */
 export const runSchema = playedSchema.extend({
@@ -67,22 +76,19 @@ export const runSchema = playedSchema.extend({
   answers: z.array(z.string()).default([]),
   /** Only of the run without faults: the tables that each of its statements names. */
   tables: z.record(z.string(), z.object({ isRead: z.boolean(), names: z.array(z.string()) })).default({}),
-  /** Only of the run without faults: how long each action took that is a command. */
-  commandMs: z.record(z.string(), z.number()).optional(),
-  /** Only of the run without faults: the actions that cancel a job, and are refused once it is done. */
-  earlyActions: z.array(z.string()).optional(),
-  /** Only of the run without faults: the actions whose job a later action needs, although the checker does not miss it. */
-  awaitedActions: z.array(z.string()).optional(),
-  /** Only of the run without faults: the actions whose response promises a job, although none follows. */
-  joblessActions: z.array(z.string()).optional(),
-  /** Only of the run without faults: the action after which it has waited in vain for the worker to book a buyer's payment. */
-  actionWithOpenPayment: z.string().optional(),
-  /** Only of the run without faults: such a wait had changed its outcome, so it was made again without it. */
-  skipsWaitForPayment: z.boolean().optional(),
-  /** Only of a run without faults that has failed: the action just before the one that was refused. */
-  actionBeforeRefusal: z.string().optional(),
-  /** Only of the run without faults: how long the worker may take to notice a job. */
-  pollMs: z.number().optional(),
+  /** Only of the run without faults: how long its requests took, and how long the worker took for its jobs. */
+  requestMs: z.record(z.string(), z.number()).optional(),
+  jobTimes: z.object({ pickupMs: z.number(), workMs: z.number() }).optional(),
+  /** Only of the run without faults: its base gaps, and the later ones that were tried (`gap-search.ts`). */
+  gaps: gapsSchema.optional(),
+  laterGaps: z.array(laterGapSchema).optional(),
+  /** The program has had fewer turns than one of the run's gaps asks for. */
+  isGapTooLong: z.boolean().optional(),
+  /** Only of a run with an empty schedule: its actions in the order in which they were sent, and the first request that failed. */
+  sentActions: z.array(z.string()).optional(),
+  firstRefused: z.string().optional(),
+  /** The invariants that were false until the worker's first poll, for longer than the repair time. */
+  invariantsAwaitingPoll: z.array(z.string()).optional(),
   /** The program did not respond, or end, while its job was held. */
   waitsForJob: z.boolean().optional(),
   /** The fault points at those statements of the worker that make no counted effect. A timer may have sent them. */
@@ -94,12 +100,16 @@ export const runSchema = playedSchema.extend({
   /** The program retried a call until its outage was over. */
   hasOutlastedOutage: z.boolean().optional(),
   /**
-   * Only under a clock. `jumpMs` is the length of its jump, and `turnMs` how far into that the caller gave up or a provider last
-   * changed. `hasSkipped` says that a step of the clock went past a timer.
+   * Only under the clock. `jumpMs` is the length of its jump, and `turnMs` how far into that the caller gave up or a provider last
+   * changed. `hasSkipped` says that a step of the clock went past a timer, and that this may have changed the outcome.
    */
   time: z.object({ jumpMs: z.number().optional(), turnMs: z.number().optional(), hasSkipped: z.boolean() }).optional(),
   /** Why it was run without the clock that its file asks for. */
   unclocked: z.string().optional(),
+  /** Why it was run in real time. */
+  whyRealTime: z.string().optional(),
+  /** In real time, that is `limits.repairMs`. */
+  horizonMs: z.number().optional(),
   /** With `--power-loss`: what its power cuts have tested. */
   power: totalsSchema.optional(),
   /** Which names of the file it has found, and which it has looked for in vain. */

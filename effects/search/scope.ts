@@ -36,13 +36,19 @@ function canPrepare({ server, effects }: Spec): boolean | null {
   return resources.every((resource) => routeOf(resource, 'abort') !== undefined);
 }
 
-export const TIMELESS = 'timeouts, leases and expiry: no time passed, since the file has no "clock"';
+export const TIMELESS =
+  'timeouts, leases and keys that run out during a request or a job: that needs "clock" in the file';
+
+/** A result has one of these two, by the way in which time has passed. */
+export const COUNTED_SLEEPS =
+  'a timeout that the program adds up from many short sleeps: the steps of the clock skip some of them';
+export const LATE_WORK =
+  'what the program does after a pause of more than limits.settleMs, or of limits.repairMs after a fault in the background';
 
 export const ONE_CONSUMER =
   'a race between two consumers, which was not tried: the worker took one job at a time. If several instances may run, write "workers": 2';
 
-export const NO_JOB =
-  'faults at the worker: while it waited, the harness saw only polls of it, or nothing. docs/workers.md says when a job is waited for';
+export const NO_JOB = 'faults at the worker: within the horizon, the harness saw only polls of it, or nothing';
 
 /** The lines under "Not seen". Those that matter most come first, since a report shows only a few. */
 function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): string[] {
@@ -93,10 +99,7 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
   addIf(mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`);
   addIf(hasUncountedAmounts, 'amounts, except at providers whose effects name their "amount"');
   lines.push(uncountedWritesText(hasStatements, cutsPower));
-  addIf(
-    !hasClock && (server !== undefined || hasWorker),
-    `what the program does after a pause of more than ${spec.limits.settleMs} ms: "limits": { "settleMs": … }`,
-  );
+  lines.push(COUNTED_SLEEPS, LATE_WORK);
   addIf(
     spec.recover === undefined,
     `repairs by ${services.some(({ webhook }) => webhook) ? '' : 'a webhook or '}a nightly job: the file has no "recover"`,

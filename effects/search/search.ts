@@ -16,6 +16,7 @@ import type { Stop } from './levels.ts';
 import type { EffectsPlan } from './plan.ts';
 import { EffectsPlayer } from './player.ts';
 import { prunedSingles } from './pruning.ts';
+import { BY_FLAG, FOR_POWER_LOSS } from './real-time.ts';
 import { type EffectsResult, resultOf } from './result.ts';
 import { caseIdOf, excused, type Run, runSchema } from './run.ts';
 import { traced } from './tracing.ts';
@@ -74,6 +75,11 @@ function supervisorFor({ clock }: Spec): Supervisor {
   return clock === undefined ? supervisorProgram() : { whyNot: 'it does not work in a file with "clock"' };
 }
 
+function whyRealTimeFor({ realTime, powerLoss }: EffectsPlan, { clock }: Spec): string | undefined {
+  if (realTime === true) return BY_FLAG;
+  return powerLoss === true && clock === undefined ? FOR_POWER_LOSS : undefined;
+}
+
 /** Follows a search: tells the user how far it is, and decides when it has done enough. */
 class Progress {
   stop: Stop = null;
@@ -128,6 +134,8 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
     /** A process that has served another schedule would bring its unsynced writes along. */
     mayReuse: plan.only === null && supervisor === undefined,
     supervisor: supervisor !== undefined && 'path' in supervisor ? supervisor.path : undefined,
+    isReplay: plan.only !== null,
+    whyRealTime: whyRealTimeFor(plan, spec),
     jobs,
     signal,
   });

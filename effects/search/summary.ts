@@ -13,12 +13,14 @@ import { caseId, RULES } from '../check/rules/index.ts';
 import type { Recording } from '../drivers/driver.ts';
 import { usualAnswersIn } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
-import { actionBeforeRefusal } from '../drivers/undescribed-jobs.ts';
+import { horizonOf } from '../file/horizon.ts';
 import { type CallEvent, callsIn, changesIn } from '../history/events.ts';
-import type { History } from '../history/history.ts';
+import { type History, hasSucceeded, inOrderOfBeginning } from '../history/history.ts';
+import { jobTimesIn } from '../history/job-times.ts';
 import { deliveriesIn } from '../history/jobs.ts';
 import { BACKGROUND, kindOfCall, lanesOf } from '../history/lanes.ts';
-import { parsePoint, statementAt } from '../history/points.ts';
+import { newsIn } from '../history/news.ts';
+import { parsePoint, placeOfStatement, statementAt } from '../history/points.ts';
 import { hasWritten } from '../history/statements.ts';
 import { isClockStep } from '../history/time.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
@@ -35,7 +37,7 @@ const SILENT_SECOND_WORKER =
 const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
 
 export function summaryOf(context: RunContext, recording: Recording, history: History): Run {
-  const { spec, time, isFaultless } = context;
+  const { spec, time, scheduler, isFaultless } = context;
   const hideSecrets = context.deployment.credentials.hiding(context.nonce);
   const scrubbed: Scrub = (text) => context.scrubbed(hideSecrets(text));
 
@@ -74,10 +76,15 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     jobs: isFaultless ? backgroundKindsIn(history).map(scrubbed) : [],
     tables: context.schedule.length === 0 ? Object.fromEntries(context.database?.tables ?? []) : {},
     orders: recording.ordersByEffect ?? {},
-    ...(isFaultless && { commandMs: context.commandMs, earlyActions: [...context.earlyActions] }),
+    ...(isFaultless && { requestMs: Object.fromEntries(context.requestMs), gaps: context.gaps }),
+    ...(context.schedule.length === 0 && requestsOf(history)),
+    ...(context.isGapTooLong && { isGapTooLong: true }),
+    horizonMs: scheduler.isVirtual ? horizonOf(spec) : spec.limits.repairMs,
     ...(spec.worker !== undefined && workerFactsOf(context, history)),
     ...(context.provider.outlastedOutages.size > 0 && { hasOutlastedOutage: true }),
-    ...(time && { time: { jumpMs: time.jumpMs, turnMs: time.turnMs, hasSkipped: time.keeper.hasSkipped } }),
+    ...(scheduler.isVirtual && {
+      time: { jumpMs: time?.jumpMs, turnMs: time?.turnMs, hasSkipped: maySkipMatter(context, violations) },
+    }),
   };
 }
 
@@ -87,28 +94,47 @@ function firstOfEachCase(violations: readonly Violation[]): readonly Violation[]
     .toSorted((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule));
 }
 
+/**
+ * Whether a step past a timer may have changed the outcome. It cannot have caused a double if nothing has happened since. But it may
+ * have kept the program from doing what is missing.
+ */
+function maySkipMatter({ scheduler: { firstSkipAt }, events }: RunContext, violations: readonly Violation[]): boolean {
+  if (firstSkipAt === undefined) return false;
+  return (
+    violations.some(({ rule }) => rule !== 'SAGA-DOUBLE') || newsIn(events.slice(firstSkipAt), new Set()).length > 0
+  );
+}
+
+/** What the search of the gaps needs to know. */
+function requestsOf({ operations }: History): Pick<Run, 'sentActions' | 'firstRefused'> {
+  const sent = inOrderOfBeginning(operations);
+  const refused = sent.find((operation) => !hasSucceeded(operation) && operation.isPending !== true);
+  return { sentActions: sent.map(({ name }) => name), firstRefused: refused?.name };
+}
+
 /** The fault points of the run. One has no faults if its call is a poll, or if the driver has `spared` it as the program's upkeep. */
-function pointsOf(context: RunContext, { spared = [0, 0] }: Recording): Run['points'] {
-  const [sparedFrom, sparedTo] = spared;
-  return context.faults.injector.points.map((point, index) => {
-    const isSpared = sparedFrom <= index && index < sparedTo;
-    return { ...point, faults: isSpared || isAtPoll(point, context) ? [] : [...point.faults] };
+function pointsOf(context: RunContext, { spared = [] }: Recording): Run['points'] {
+  return context.faults.injector.points.map((point) => {
+    const isSpared = spared.includes(point.id) || isAtPoll(point, context);
+    return { ...point, faults: isSpared ? [] : [...point.faults] };
   });
 }
 
-function isAtPoll({ id, call }: Point, { faults, polls }: RunContext): boolean {
+function isAtPoll({ id, call }: Point, { faults, polls, events }: RunContext): boolean {
   const { place } = parsePoint(id);
   const isStatementOfWorker = faults.ofWorker.has(id) && statementAt(place) !== undefined;
-  if (!isStatementOfWorker) return polls.isPolled(place);
-  /** A worker's routine is what it sends without a job. Any other statement that it repeats may be a loop inside a job. */
-  if (polls.isRoutine(place)) return true;
-  /** The first round of such a loop keeps its faults. */
-  const firstRound = faults.injector.points.find((each) => each.call === call && faults.ofWorker.has(each.id));
-  return polls.isPolled(place) && firstRound?.id !== id;
+  if (isStatementOfWorker ? polls.isRoutine(place) : polls.isPolled(place)) return true;
+  /** Any other call that the worker or a slow timer repeats may be a loop inside a job, and its first round keeps its faults. */
+  const alike = isStatementOfWorker ? faults.ofWorker : faults.late;
+  const firstRound = faults.injector.points.find((each) => each.call === call && alike.has(each.id));
+  if (!alike.has(id) || firstRound?.id === id) return false;
+  const isIdleWrite = ({ exposure, changes, isReplay }: CallEvent) =>
+    exposure?.point === id && isReplay && changes.length === 0;
+  return polls.isRepeated(place) || callsIn(events).some(isIdleWrite);
 }
 
 function workerFactsOf(context: RunContext, history: History): Partial<Run> {
-  const { spec, faults, polls, queue, races, isFaultless, awaitedActions, joblessActions } = context;
+  const { spec, faults, polls, races, isFaultless } = context;
   const { events } = history;
   const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
   const isAtStatementWithoutEffect = (pointId: string) => {
@@ -116,17 +142,13 @@ function workerFactsOf(context: RunContext, history: History): Partial<Run> {
     return statement !== undefined && !writers.some(({ label }) => label === statement.label);
   };
   return {
-    pollMs: queue.pollMs,
     waitsForJob: races.hasHeldJobInVain,
     hasPointInJob: faults.injector.points.some((point) => faults.ofWorker.has(point.id) && !isAtPoll(point, context)),
     hasTwoConsumers: races.hasSeenTwoConsumers,
     workerStatements: [...faults.ofWorker].filter(isAtStatementWithoutEffect),
     ...(isFaultless && {
-      awaitedActions: [...awaitedActions],
-      joblessActions: [...joblessActions, ...queue.awaitedInVain],
-      actionWithOpenPayment: queue.actionWithOpenPayment,
-      skipsWaitForPayment: context.skipsWaitForPayment,
-      actionBeforeRefusal: actionBeforeRefusal(history),
+      jobTimes: jobTimesIn(events, spec, polls.isPoll),
+      invariantsAwaitingPoll: [...context.invariantsAwaitingPoll],
     }),
   };
 }
@@ -135,8 +157,9 @@ function workerFactsOf(context: RunContext, history: History): Partial<Run> {
 function idleCallsOf(context: RunContext): string[] {
   const { spec, faults, events, polls } = context;
   const pollsOfServer = faults.injector.points
-    .filter((point) => !faults.ofWorker.has(point.id) && isAtPoll(point, context))
+    .filter(({ id }) => !faults.ofWorker.has(id))
     .map(({ id }) => parsePoint(id).place)
+    .filter(polls.isPolled)
     .map((place) => statementAt(place)?.label ?? place);
   /**
    * Of the worker's routine, only the statements that take a job or make an effect are named. Whether the others come depends on the
@@ -167,18 +190,23 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
         `the program retried ${call} until the outage ended at ${limits}, so it never gave up, and that path is untested`,
     ),
     ...(unknownRead === undefined ? [] : [unknownRead]),
+    ...[...context.invariantsAwaitingPoll].map(
+      (name) =>
+        `the invariant ${name} stayed false until the worker's next poll, for longer than the repair time: give it "eventually": true, or raise limits.repairMs`,
+    ),
     ...(context.races.hasMissedSecondWorker ? [SILENT_SECOND_WORKER] : []),
   ];
 }
 
 /** Whether the run without faults has taken a write for upkeep, so that it gets no faults. */
-function hasSparedWrites({ isFaultless, faults, polls }: RunContext, { spared = [0, 0] }: Recording): boolean {
+function hasSparedWrites({ isFaultless, faults, polls }: RunContext, { spared = [] }: Recording): boolean {
   if (!isFaultless) return false;
-  return faults.injector.points.slice(...spared).some((point) => {
+  const sparedPoints = faults.injector.points.filter(({ id }) => spared.includes(id));
+  return sparedPoints.some((point) => {
     const { place } = parsePoint(point.id);
     /** Unless `--all` is given, only a statement that makes a write durable has this fault. */
     const isWrite = statementAt(place) !== undefined && point.faults.includes('reply-lost');
-    return isWrite && !polls.isPolled(place);
+    return isWrite && !polls.isRepeated(place);
   });
 }
 
@@ -234,12 +262,13 @@ function stderrOf({ spec, target, watchdog }: RunContext, violations: readonly V
 /** What the run has changed, so that a failing schedule can be compared with the nearest one that passes. */
 function writesOf({ action, polls }: RunContext, { events }: History, scrubbed: Scrub): Pick<Run, 'deeds' | 'polled'> {
   const writes = callsIn(events).filter((call) => hasWritten(call, events));
+  const isRepeated = (call: CallEvent) => polls.isPoll(call) || polls.isRepeated(placeOfStatement(call.to, call.label));
   const wrote = ({ label }: CallEvent) => scrubbed(`"${label}" wrote`);
   const changes = [
     ...events.flatMap(changesIn).map(changeText),
-    ...writes.filter((call) => !polls.isPoll(call)).map(wrote),
+    ...writes.filter((call) => !isRepeated(call)).map(wrote),
   ];
-  return { deeds: { [action?.name ?? '']: changes }, polled: [...new Set(writes.filter(polls.isPoll).map(wrote))] };
+  return { deeds: { [action?.name ?? '']: changes }, polled: [...new Set(writes.filter(isRepeated).map(wrote))] };
 }
 
 /** The kinds of calls that the program has made while no request was open. Later runs need them to tell who made a call. */

@@ -127,6 +127,13 @@ export const searchResultSchema = z.object({
   isPruned: z.boolean(),
   isReplay: z.boolean().describe('Saved schedules were run in place of the search.'),
   seed: z.string(),
+  time: z
+    .object({
+      mode: z.enum(['virtual', 'real']).describe('Whether the harness has moved the clock of the program.'),
+      horizonMs: z.number().describe('What the program does later than this after the last fault is not seen.'),
+      why: z.string().optional().describe('Why it ran in real time.'),
+    })
+    .optional(),
   levels: z.array(
     z.object({
       faults: z.int(),

@@ -5,6 +5,7 @@ import { checksOf, conclusionOf } from '../checks.ts';
 import { clauseWhy } from '../conformance-checks.ts';
 import { outcomeOf } from '../explanation/index.ts';
 import type { Paint } from '../paint.ts';
+import { lengthText } from '../recovery/moment.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { indented, labelled, packed, wrapped } from './layout.ts';
 import { partyCaveats, partyFacts } from './party.ts';
@@ -108,7 +109,7 @@ const CAN_PREPARE = {
 } as const;
 
 function searchFacts({ target, profile }: ConformanceResult, search: SearchResult): readonly Fact[] {
-  const { subject, isContained, isReplay, levels } = search;
+  const { subject, isContained, isReplay, levels, time } = search;
   const faulty = levels.filter(({ faults, possible }) => faults > 0 && possible > 0);
   /** A run that never came to a fault, as after an error in its setup, has shown nothing about a profile. */
   const hasProfile = profile !== null && subject !== 'program' && !isReplay && faulty.some(({ ran }) => ran > 0);
@@ -117,9 +118,16 @@ function searchFacts({ target, profile }: ConformanceResult, search: SearchResul
       'Target',
       `${target}: ${/^([aeiou]|MCP)/.test(subject) ? 'an' : 'a'} ${subject}, ${isContained ? '' : 'not '}contained`,
     ],
+    ...(time === undefined ? [] : [['Time', timeText(time)] as const]),
     ...faulty.map((level): Fact => ['Schedules', levelText(level, search)]),
     ...(hasProfile ? [['Profile', CAN_PREPARE[profile]] as const] : []),
   ];
+}
+
+function timeText({ mode, horizonMs, why }: NonNullable<SearchResult['time']>): string {
+  const length = lengthText(horizonMs, { clock: 'calendar' });
+  if (mode === 'virtual') return `virtual, with a horizon of ${length}`;
+  return `real, since ${why}. The harness waited ${length} after a fault in the background (limits.repairMs)`;
 }
 
 function levelText(level: SearchResult['levels'][number], { isPruned }: SearchResult): string {

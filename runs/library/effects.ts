@@ -43,6 +43,8 @@ export interface EffectsOptions extends RunOptions, Pick<ConformanceOptions, Sha
   readonly only?: string | readonly string[];
   /** Plays every pair, without pruning. */
   readonly all?: boolean;
+  /** Leaves the program's clock alone, so that every wait takes real time. */
+  readonly realTime?: boolean;
   /** How many schedules of three faults are sampled. */
   readonly runs?: Count;
 }
@@ -272,6 +274,7 @@ function planOf(target: string, digest: string | null, spec: EffectsSpec, option
     suite: EFFECTS.suite,
     ...EFFECTS.scopeOf(spec, isContained, powerLoss),
     ...(powerLoss && { powerLoss }),
+    ...(options.realTime === true && { realTime: true }),
     isContained,
     depth,
     isPruned: options.all !== true,

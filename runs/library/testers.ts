@@ -34,8 +34,8 @@ export interface Tester<Plan = unknown> {
   merged(plan: Plan, journal: Journal, parts: readonly RunRecord[]): Promise<Tested>;
 }
 
-const ONLY_FOR_EFFECTS = /^(all|only|contain)$/;
 const ONLY_FOR_PARTIES = /^(system|set|as|maxStates)$/;
+const ONLY_FOR_EFFECTS = /^(all|only|contain|realTime)$/;
 const ALSO_FOR_PARTIES =
   /^(jobs|timeout|callTimeout|runs|seed|sources|schedule|powerLoss|failFast|verbose|json|junit|html|events|help)$/;
 const FOR_ALL_ROLES =

@@ -33,29 +33,33 @@ async function scheduleSeconds(file: EffectsFile): Promise<number> {
   return all.sort((a, b) => a - b)[PLAYS >> 1] ?? 0;
 }
 
-async function compared(file: EffectsFile, measure: (file: EffectsFile) => Promise<number>) {
-  const [without, withClock] = [await measure({ ...file, clock: undefined }), await measure({ ...file, clock: '2d' })];
-  return {
-    msWithout: Math.round(1000 * without),
-    msWith: Math.round(1000 * withClock),
-    ratio: rounded(withClock / without),
-  };
-}
+const compared = (without: number, withClock: number) => ({
+  msWithout: Math.round(1000 * without),
+  msWith: Math.round(1000 * withClock),
+  ratio: rounded(withClock / without),
+});
 
+/** A horizon of two days beside the default one. */
 export async function twoDays() {
   const shop = twin(fileAt(join(EXPIRY, 'shop.effects.yaml')), true);
+  const measured = async (file: EffectsFile) =>
+    compared(await scheduleSeconds({ ...file, clock: undefined }), await scheduleSeconds({ ...file, clock: '2d' }));
   return {
-    server: await compared(shop, scheduleSeconds),
-    serverWithJob: await compared({ ...shop, recover: 'node -e 0' }, scheduleSeconds),
-    script: await compared(BACKING_OFF, scheduleSeconds),
+    server: await measured(shop),
+    serverWithJob: await measured({ ...shop, recover: 'node -e 0' }),
+    script: await measured(BACKING_OFF),
   };
 }
 
-export function backoff() {
+/** The default clock beside real time. */
+export async function backoff() {
   const folder = mkdtempSync(join(tmpdir(), 'bench-'));
   const path = join(folder, 'backoff.effects.json');
-  return compared(BACKING_OFF, (file) => {
-    writeFileSync(path, JSON.stringify(file));
-    return secondsOf(() => testEffects(path, { depth: 1, yesSandbox: true }));
-  }).finally(() => rmSync(folder, { recursive: true }));
+  writeFileSync(path, JSON.stringify(BACKING_OFF));
+  const measured = (realTime: boolean) => secondsOf(() => testEffects(path, { depth: 1, yesSandbox: true, realTime }));
+  try {
+    return compared(await measured(true), await measured(false));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 }

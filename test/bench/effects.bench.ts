@@ -2,7 +2,7 @@
  * `npm run bench:effects`: the search over the checkout on `stripe` in examples/effects, which makes three calls with an
  * effect. The harness's share is the processor time of its own process over that of the processes that it started, in
  * the same run. `-- --depth 1` leaves out the pairs; `-- --all` plays them all. Then the rows of `applications.ts`, which
- * need PostgreSQL. The row `release` builds release 0.4.0, unless `-- --built FOLDER` names a built checkout of it.
+ * need PostgreSQL. The row `release` builds release 0.5.0, unless `-- --built FOLDER` names a built checkout of it.
  * `-- --only ROW` picks rows. Linux only. Prints JSON. Never run as a test.
  */
 import { readFileSync } from 'node:fs';

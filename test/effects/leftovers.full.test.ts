@@ -18,7 +18,9 @@ const running = (name: string, module: string, lines: string): string[] => [
 
 it('a harness that is killed leaves neither its folder nor the processes of an uncontained program', async () => {
   const [pids, dirs] = [join(folder, 'pids'), join(folder, 'dirs')];
-  const file = written(script(`echo $HOME > ${dirs}; setsid env -i /bin/sleep 60 & echo $! $$ > ${pids}; sleep 60`));
+  const file = written(
+    script(`echo $HOME > ${dirs}; setsid env -i /bin/sleep 60 & echo $! $$ > ${pids}; sleep infinity`),
+  );
   const lines = `await testEffects('${file}', { contain: false, yesSandbox: true })`;
   const harness = spawn(process.execPath, running('testEffects', 'runs/library/effects.ts', lines), { cwd: folder });
   const read = (path: string) => (existsSync(path) ? readFileSync(path, 'utf8').trim() : '');

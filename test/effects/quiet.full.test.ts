@@ -32,7 +32,7 @@ describe('a second charge after the answer', () => {
   });
 
   it('by a worker is found, also if the program has only handed it the job', async () => {
-    const worker = `until [ -e {dir}/job ]; do sleep 0.05; done; ${CHARGE} || { ${again}; }; sleep 60`;
+    const worker = `until [ -e {dir}/job ]; do sleep 0.05; done; ${CHARGE} || { ${again}; }; sleep infinity`;
     const { result } = await tested(script('', { run: 'touch {dir}/job', worker, limits: { settleMs: 1_000 } }));
     expect(failedIn(result)).toEqual(['SAGA-DOUBLE.charge']);
   });
@@ -56,7 +56,7 @@ describe('a hang under a fault', () => {
   const faults = only('reply-cut', 'reply-lost');
 
   it('is a failure with steps and a replay, and leaves the other rules judged', async () => {
-    const file = script('', { run: `${CHARGE} && exit; [ $? = 18 ] && sleep 60; exit 75`, limits, ...faults });
+    const file = script('', { run: `${CHARGE} && exit; [ $? = 18 ] && sleep infinity; exit 75`, limits, ...faults });
     const { result, text, schedules, exitCode } = await tested(file);
     expect([exitCode, reasonIn(result, 'EFFECT-ENDS')]).toEqual([1, 'ends/hang-at-call']);
     expect(verdictsIn(result)).toMatchObject({ 'EFFECT-ENDS': 'failed', 'SAGA-DOUBLE.charge': 'passed' });
@@ -66,7 +66,7 @@ describe('a hang under a fault', () => {
   });
 
   it('that does not happen again is not judged', async () => {
-    const run = `${CHARGE} && exit; mkdir ${join(folder, 'once')} && sleep 60; exit 75`;
+    const run = `${CHARGE} && exit; mkdir ${join(folder, 'once')} && sleep infinity; exit 75`;
     const { exitCode, text } = await tested(script('', { run, limits }));
     expect([exitCode, flat(text)]).toEqual([2, expect.stringContaining('once, and not again')]);
   });

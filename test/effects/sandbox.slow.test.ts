@@ -81,7 +81,7 @@ describe('a program', () => {
   });
 
   it.each([
-    ['hangs', script('sleep 60', { limits: { runMs: 300 } }), 3, 'was ended after 300 ms'],
+    ['hangs', script('sleep infinity', { limits: { runMs: 300 } }), 3, 'was ended after 300 ms'],
     ['floods its output', script('yes'), 3, 'printed more than 64 MiB'],
     [
       'floods a service',
@@ -125,7 +125,8 @@ describe('a program', () => {
         { contain },
       );
       const lines = (path: string) => readFileSync(path, 'utf8').trim().split('\n');
-      expect([exitCode, lines(pids).length]).toEqual([0, 3 * forks.length]);
+      /** The run without faults is made twice, since the last fork does not follow the clock. The fault takes two starts. */
+      expect([exitCode, lines(pids).length]).toEqual([0, 4 * forks.length]);
       await expect.poll(() => lines(pids).filter(isAlive)).toEqual([]);
       expect(lines(dirs).filter(existsSync)).toEqual([]);
     },
@@ -213,7 +214,7 @@ describe('the other commands of a file', () => {
   it('kills hit the worker, which is started again while the program waits', async () => {
     const worker = (charge: string) => ({
       run: 'until [ -e {dir}/done ]; do sleep 0.05; done',
-      worker: `${charge} && touch {dir}/done; sleep 60`,
+      worker: `${charge} && touch {dir}/done; sleep infinity`,
       ...only('kill-after'),
     });
     expect((await tested(script('', worker(CHARGE)))).exitCode).toBe(0);

@@ -58,7 +58,7 @@ test('a program is contained although the PATH has no nsenter', async () => {
 test('only the selected faults are played, and a pass names its three worst blind spots', async () => {
   const { result, text } = await tested(script('', { without: [], recover: 'true' }), { only: 'reply-lost, down' });
   expect(result.search?.levels[1]?.ran).toBe(2);
-  expect(text).toMatch(/^Not seen +timeouts, leases and expiry/m);
+  expect(text).toMatch(/^Not seen +timeouts, leases and keys that run out/m);
   expect(text).toContain('all faults but reply-lost, down');
   expect(result.unseen.filter((line) => text.includes(line))).toHaveLength(3);
 });

@@ -40,7 +40,7 @@ test.each([
   ['from 1 to 2 during buy#2', stamps('call/add', BY_REQUEST), 'repeat'],
   ['from 1 to 0 across the restart', stamps('add', {}, 'forgets'), 'restart'],
   ['from 0 to 2; who did that was not seen', stamps('add'), 'overlap'],
-  ['from 1 to 2; who did that was not seen', stamps('add', { worker: 'sleep 600' }), 'repeat'],
+  ['from 1 to 2; who did that was not seen', stamps('add', { worker: 'sleep infinity' }), 'repeat'],
   ['from 1 to 0 during "recover"', stamps('add', { recover: 'cp /dev/null {dir}/stamps' }), 'repeat'],
 ])('a record goes %s', async (change, file, fault) => {
   expect((await failureOf(file, fault)).change).toBe(change);

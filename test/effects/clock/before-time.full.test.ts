@@ -93,12 +93,15 @@ test('a second hold that expires at its provider breaks SAGA-DOUBLE', async () =
 const rows = { run: 'cat {dir}/rows', count: 'row' };
 
 test.each([
-  ['a script', { run: 'true', effects: { seat: { list: rows } } }],
-  ['an action', { actions: { book: { run: 'true {order}', makes: 'seat' } }, books: { seat: rows } }],
+  ['a script', { run: 'touch {dir}/asked', effects: { seat: { list: rows } } }],
+  [
+    'an action',
+    { actions: { book: { run: 'touch {dir}/asked; true {order}', makes: 'seat' } }, books: { seat: rows } },
+  ],
 ])('the record of %s may be unreadable until a timer has written it', async (_, members) => {
-  const worker = 'sleep 120; echo row > {dir}/rows; sleep 9999';
+  const worker = 'until [ -e {dir}/asked ]; do sleep 1; done; sleep 120; echo row > {dir}/rows; sleep infinity';
   const file = { ...HEAD, version: 2, clock, worker, limits: { settleMs: 50 }, ...members };
   const { exitCode, result, text } = await tested(file, { only: 'repeat,kill-at-exit' });
   expect(exitCode, text).toBe(0);
-  expect(result.oddities).toContainEqual(expect.stringContaining('could not be read before time passed'));
+  expect(result.search?.time?.mode).toBe('virtual');
 });

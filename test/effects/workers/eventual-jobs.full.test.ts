@@ -18,21 +18,21 @@ test("the job's statements get faults", async () => {
   expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.picked-once']);
 });
 
-test('a pass says so if the job began too late for any fault, and only then', async () => {
+test('a pass says so if the worker had no job, and only then', async () => {
   const notSeenBy = async (file: EffectsFile) => {
     const { exitCode, text, result } = await tested(file, { only: 'repeat', depth: 1 });
     expect(exitCode, text).toBe(0);
     return result.unseen;
   };
-  const announced = stock('right', { order: ORDER });
+  const jobless = stock('right', { 'sign-up': { call: 'POST /sign-up/{order}' } });
   const unannounced = { ...stock('right', { order: { call: ORDER.call } }), env: { STYLE: 'right', STATUS: '200' } };
-  expect((await notSeenBy(unannounced))[0]).toMatch(/^faults at the worker: .* only polls of it/);
-  expect((await notSeenBy(announced)).join('\n')).not.toContain('faults at the worker');
+  expect((await notSeenBy(jobless))[0]).toMatch(/^faults at the worker: .* only polls of it/);
+  expect((await notSeenBy(unannounced)).join('\n')).not.toContain('faults at the worker');
 });
 
-test('an invariant that a job mends is awaited until a rare poll, whatever heartbeats come first', async () => {
+test('an invariant that only a rare poll mends gets a warning, whatever heartbeats come first', async () => {
   const file = stock('right', { order: ORDER });
   const always = { 'nothing-queued': { sql: "select id from orders where state = 'queued'" } };
-  const { pollMs } = await played({ ...file, always, env: { STYLE: 'right', POLL: '300', BEAT: '10' } });
-  expect(pollMs).toBeGreaterThan(250_000);
+  const { warnings } = await played({ ...file, always, env: { STYLE: 'right', POLL: '300', BEAT: '10' } });
+  expect(warnings.join()).toMatch(/the invariant nothing-queued stayed false .* "eventually": true/);
 });

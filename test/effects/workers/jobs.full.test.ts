@@ -16,7 +16,7 @@ async function expectPass(file: EffectsFile, only?: string): Promise<string> {
 const firstFailure = (file: EffectsFile, only: string) => tested(file, { only, failFast: true });
 
 test('a worker that reads another queue is told from one that loses its job', async () => {
-  const { result, text } = await firstFailure(shopOnRedis('right', { worker: 'sleep 600' }), 'kill-before');
+  const { result, text } = await firstFailure(shopOnRedis('right', { worker: 'sleep infinity' }), 'kill-before');
   expect(reasonIn(result, 'SAGA-SUCCESS.charge'), text).toBe('job/never-begun');
 });
 

@@ -8,8 +8,8 @@ import { played } from './played.ts';
 describe('a late retry under a new key is seen', () => {
   const REMOVAL_OF_JOB = 'pay/sql(delete from jobs where id = ?)#1';
 
-  test('if the file gives the worker so long', async () => {
-    const run = await played(shop('late-retry', 0.1, { limits: { repairMs: 8_000 } }), 'reply-lost');
+  test('if it comes after a backoff', async () => {
+    const run = await played(shop('late-retry', 0.1), 'reply-lost');
     expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);
   });
 
@@ -21,7 +21,6 @@ describe('a late retry under a new key is seen', () => {
       run: 'touch $HOME/job',
       worker: `while sleep 0.1; do if [ -e $HOME/job ]; then ${job}; fi; done`,
       effects: { ...BANK.effects, customer: { at: 'bank', do: 'POST /customers' } },
-      limits: { repairMs: 8_000 },
     };
     expect((await played(file, 'reply-lost', 'charge.do#1')).broken).toEqual(['SAGA-DOUBLE.charge']);
   });
@@ -42,7 +41,7 @@ describe('a late retry under a new key is seen', () => {
   });
 
   test('although the worker pings its provider meanwhile', async () => {
-    const run = await played(shop('late-retry pings', 0.1, { limits: { settleMs: 1_500 } }), 'reply-lost');
+    const run = await played(shop('late-retry pings', 0.1), 'reply-lost');
     expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);
   });
 });
@@ -66,5 +65,6 @@ test('a job that meets a stored error at its second call for ever does not keep 
     limits,
   };
   const run = await played(file, 'error-stored', 'label.do#1');
-  expect(run.points.length).toBeLessThan(limits.calls / 2);
+  expect(run.broken).not.toContain('EFFECT-ENDS');
+  expect(run.points.filter(({ faults }) => faults.length > 0).length).toBeLessThan(limits.calls / 2);
 });

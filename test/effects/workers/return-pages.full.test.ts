@@ -52,8 +52,8 @@ describe('a payment that the shop learns of on its return page', () => {
   test('is not blamed in the run of another action that follows the checkout', async () => {
     const file = shop('right', '200');
     const meal = { call: 'POST /meal/{order}', after: 'checkout' };
-    const { skipsWaitForPayment } = await played({ ...file, actions: { ...file.actions, meal } });
-    expect(skipsWaitForPayment).toBe(true);
+    const { gaps } = await played({ ...file, actions: { ...file.actions, meal } });
+    expect(gaps).toEqual({});
   });
 
   test('gets faults on the path of a prompt buyer, although a late buyer is served too', async () => {
@@ -62,23 +62,14 @@ describe('a payment that the shop learns of on its return page', () => {
     expect(failedIn(result), text).toEqual(['EFFECT-ACK.pay']);
   });
 
-  test('keeps the faults of a promised job behind a rare poll, and says how to test the prompt buyer too', async () => {
+  test.each(['10', '180'])('gets faults at the prompt sale, at the late one, and at a job after %s s', async (MAIL) => {
     const file = shop('right', '202', { pending: { status: 202 } });
-    async function withPollEvery(MAIL: string) {
-      const { points, warnings } = await played({ ...file, env: { ...file.env, MAIL, RESEAT: '1' } });
-      const has = (text: string) => points.some(({ id }) => id.startsWith(text));
-      return {
-        hasMail: has('checkout/sql(update holds set mailed'),
-        hasPromptSale: has('confirm/sql(update holds set state = ? where id = ? and state <> ?)'),
-        warnings: warnings.join(),
-      };
-    }
-    expect(await withPollEvery('180')).toEqual({
-      hasMail: true,
-      hasPromptSale: false,
-      warnings: expect.stringMatching(/path of a prompt buyer got no faults.*poll every few seconds/),
-    });
-    expect(await withPollEvery('10')).toEqual({ hasMail: true, hasPromptSale: true, warnings: '' });
+    const { points, warnings } = await played({ ...file, env: { ...file.env, MAIL, RESEAT: '1' } });
+    const ids = points.filter(({ faults }) => faults.length > 0).map(({ id }) => id);
+    expect(ids).toContain('checkout/sql(update holds set mailed = true where id = ?)#1');
+    expect(ids).toContain('confirm/sql(update holds set state = ? where id = ? and state <> ?)#1');
+    expect(ids).toContain('confirm/sql(update holds set state = ?, until = null where id = ? and state = ?)#1');
+    expect(warnings).toEqual([]);
   });
 
   test('is named in the warning about a violation that only a late buyer meets', async () => {
@@ -86,7 +77,7 @@ describe('a payment that the shop learns of on its return page', () => {
     const always = { 'same-seat': { sql: 'select id from holds where until is null' } };
     const { warnings } = await played({ ...file, always, env: { ...file.env, RESEAT: '1' } });
     expect(warnings.join()).toContain(
-      "EFFECT-INVARIANT.same-seat failed in a run that waited after checkout for the worker to book a buyer's payment",
+      "EFFECT-INVARIANT.same-seat failed when the client waited for the program's background work before confirm",
     );
   });
 

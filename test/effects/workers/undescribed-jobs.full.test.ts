@@ -25,23 +25,23 @@ describe('if no invariant looks for the job', () => {
     expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.picked-once']);
   });
 
-  test('an action that works before the job too is sent after it', async () => {
+  test('an action that works before the job too is also sent after it', async () => {
     const file = stock('right', { order: ORDER, cancel: { call: 'POST /cancel/{order}', after: 'order' } });
     const { points } = await played({ ...file, always });
     expect(points.map(({ id }) => id)).toContain('cancel/sql(delete from picks where id = ?)#1');
   });
 
-  test('the next action waits until a slow job has ended, and a warning names that wait', async () => {
+  test('the next action waits until a slow job has ended', async () => {
     const file = stock('right', { order: ORDER, ship: SHIP });
     const run = await played({ ...file, always, env: { STYLE: 'right', POLL: '1', PICK: '5' } });
-    expect(run.warnings.join()).toContain('say in the file what the job of order makes');
+    expect(run.gaps).toEqual({ ship: 1 });
   });
 
   test('each job of a chain is waited for, even behind the status 200', async () => {
     const again = { call: 'POST /pick-again/{order}', after: 'order' };
     const file = stock('right', { order: ORDER, again, ship: { ...SHIP, after: 'again' } });
     const run = await played({ ...file, always: NO_STRAY_PICK });
-    expect(run.awaitedActions).toEqual(['again']);
+    expect(run.gaps).toEqual({ again: 1, ship: 1 });
   });
 
   test('an action that is refused even after the job still fails', async () => {
@@ -53,27 +53,27 @@ describe('if no invariant looks for the job', () => {
   test('an earlier 202 without a job does not make the polls look rarer', async () => {
     const signUp = { call: 'POST /sign-up/{order}' };
     const file = stock('right', { 'sign-up': signUp, order: { ...ORDER, after: 'sign-up' } });
-    const { pollMs } = await played({ ...file, always });
-    expect(pollMs).toBeGreaterThan(25_000);
-    expect(pollMs).toBeLessThan(45_000);
+    const { jobTimes } = await played({ ...file, always });
+    expect(jobTimes?.pickupMs).toBeGreaterThan(20_000);
+    expect(jobTimes?.pickupMs).toBeLessThan(45_000);
   });
 
-  test('a violation that shows only after the wait for a job that never came is a warning', async () => {
+  test('a violation that only a late client meets is a warning', async () => {
     const file = stock('wrong', { reserve: RESERVE, collect: COLLECT });
     const { warnings } = await played({ ...file, always: NO_STRAY_PICK });
-    expect(warnings.join()).toContain('EFFECT-INVARIANT.no-stray-pick failed in a run that waited after reserve');
+    expect(warnings.join()).toContain('EFFECT-INVARIANT.no-stray-pick failed when the client waited');
   });
 
-  test('an effect that is missing only after that wait is no violation', async () => {
+  test('an effect that is missing only for a late client is no violation', async () => {
     const file = stock('right', { reserve: RESERVE, order: { ...ORDER, after: 'reserve', makes: 'label' } });
     const services = { carrier: { env: 'CARRIER_URL' } };
     const run = await played({ ...file, always, services, effects: { label: { at: 'carrier', do: 'POST /labels' } } });
-    expect(run.joblessActions).toContain('reserve');
+    expect(run.gaps).toEqual({});
   });
 
-  test('a heartbeat is not taken for the job of an earlier 202', async () => {
+  test('a heartbeat does not make the client wait', async () => {
     const file = stock('right', { reserve: RESERVE, collect: COLLECT });
     const run = await played({ ...file, always, env: { STYLE: 'right', POLL: '2', BEAT: '1' } });
-    expect(run.joblessActions).toContain('reserve');
+    expect(run.gaps).toEqual({});
   });
 });

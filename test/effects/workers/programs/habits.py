@@ -49,6 +49,7 @@ class Handler(BaseHTTPRequestHandler):
         if "slow-commit" in HABITS:
             time.sleep(0.5)
         db.connection.commit()
+        open(os.path.join(os.environ["HOME"], "queued"), "w").close()
         if "slow-response" in HABITS:
             time.sleep(2)
         self.send_response(202)

@@ -1,5 +1,5 @@
 """
-A model-written worker for the shop of habits.py. Five seconds after its start, it writes one receipt. With `pings`, it reads /health
+A model-written worker for the shop of habits.py. Five seconds after the first order, it writes one receipt. With `pings`, it reads /health
 of the bank once a second until then, and takes the order from the shop's table. With `has-no-queue`, it reads no table, as if its job
 came from a queue in files.
 """
@@ -14,6 +14,9 @@ connection = psycopg2.connect(os.environ["DATABASE_URL"])
 connection.autocommit = True
 db = connection.cursor()
 
+while not os.path.exists(os.path.join(os.environ["HOME"], "queued")):
+    time.sleep(1)
+
 for _ in range(5):
     time.sleep(1)
     if "pings" in sys.argv:
@@ -24,4 +27,4 @@ if "pings" in sys.argv:
     db.execute("select id from jobs")
     (order,) = db.fetchone()
 db.execute("insert into receipts values (%s)", (order,))
-time.sleep(600)
+time.sleep(10**8)

@@ -1,0 +1,54 @@
+/** The short waits of a run. `background-work.ts` has the long ones, and `clock/scheduler.ts` the wait that all are made of. */
+import type { RunParts } from './run-parts.ts';
+
+/** Runtimes sleep for a moment in the middle of their work. */
+const LEAST_SETTLE_MS = 20;
+/** A program that has news for so many times `limits.settleMs` is taken as it is then. */
+const MAX_SETTLES = 10;
+
+/** Lets the program go on until it has had no news for `limits.settleMs`. Polls and heartbeats are no news. */
+export function settle(context: RunParts): Promise<void> {
+  const { watchdog, scheduler, provider } = context;
+  const calmMs = Math.max(LEAST_SETTLE_MS, context.spec.limits.settleMs);
+  return context.inBackground(async () => {
+    watchdog.stopWatching();
+    await scheduler.advance({ calmMs, mostMs: MAX_SETTLES * calmMs });
+    watchdog.watch('a call to a service', false);
+    await context.until(provider.idle());
+    watchdog.throwIfHalted();
+  });
+}
+
+/** The client's pause before a retry. */
+export async function pauseClient({ scheduler, watchdog }: RunParts, ms: number): Promise<void> {
+  if (ms > 0) await scheduler.advance({ mostMs: ms });
+  watchdog.throwIfHalted();
+}
+
+/** A request that has no response after so long waits for something that the harness holds. `name` is a key of `requestMs`. */
+export const patienceFor = (name: string | undefined, { root, spec }: RunParts): number =>
+  (root?.requestMs?.[name ?? ''] ?? 0) + spec.limits.rivalMs;
+
+/**
+ * Holds a call until a rival has `ended`, and returns true then. The rival counts as blocked by that call if a store says so, or if
+ * it takes `limits.rivalMs` longer than it does alone. `names` has the requests that it may be.
+ */
+export async function holdForRival(
+  context: RunParts,
+  ended: Promise<unknown>,
+  ...names: readonly (string | undefined)[]
+): Promise<boolean> {
+  let [hasEnded, isBlocked] = [false, false];
+  const noteEnd = () => {
+    hasEnded = true;
+  };
+  await context.scheduler.hold({
+    mostMs: Math.max(...names.map((name) => patienceFor(name, context))),
+    until: ended.then(noteEnd, noteEnd),
+    isOver: () => isBlocked,
+    async atRest() {
+      isBlocked = await context.deployment.isBlocked();
+    },
+  });
+  return hasEnded;
+}

@@ -1,0 +1,32 @@
+/** Tells what is *news* while time passes, and what is only an idle program's polls and heartbeats. */
+import { type CallEvent, changesIn, type Event, PROGRAM } from './events.ts';
+import { isJobCall } from './jobs.ts';
+import { hasChangedRows, hasFoundNothing, reportsChangedRows } from './statements.ts';
+
+/** Whether a provider, a database or Redis has changed something. */
+export function isChange(event: Event): boolean {
+  if (changesIn(event).length > 0) return true;
+  const response = event.type === 'call' ? event.response : undefined;
+  if (response === undefined || response.kind === 'lost') return false;
+  const isOkWithoutCount = response.kind === 'ok' && response.rowCount === undefined;
+  return isOkWithoutCount || reportsChangedRows(response);
+}
+
+/** A call without a fault and without a change at a provider can be news the first time that it comes. */
+function isNewsOnce(call: CallEvent): boolean {
+  if (call.isStatement !== true) return call.verb !== null;
+  if (call.isRoutine === true) return hasChangedRows(call);
+  return isChange(call) || (isJobCall(call) && !hasFoundNothing(call));
+}
+
+/** `knownCalls` has the calls that have been news before, and gets those that are now. */
+export function newsIn(events: readonly Event[], knownCalls: Set<string>): readonly Event[] {
+  return events.filter((event) => {
+    if (event.type !== 'call') return event.type === 'late' || event.kind !== 'other';
+    if (event.from !== PROGRAM || event.fault !== null || event.changes.length > 0) return true;
+    const call = `${event.to} ${event.label} ${event.reply}`;
+    if (knownCalls.has(call) || !isNewsOnce(event)) return false;
+    knownCalls.add(call);
+    return true;
+  });
+}

@@ -1,0 +1,137 @@
+/**
+ * Searches the gaps before the client's steps (`history/gaps.ts`). The harness cannot tell whether a late change of the program is a
+ * job, for which a client waits, or an expiry, before which it comes. So it tries both orders:
+ * - The *base gap* of a request is the smallest at which it succeeds. All faults are tried there.
+ * - Each later gap gets faults only at the calls that no earlier one has. A refusal there is no failure.
+ */
+import { pooled } from '../../harness/search/pooled.ts';
+import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
+import { type Action, formOf, type Spec } from '../file/spec.ts';
+import { type Gap, type Gaps, gapBefore } from '../history/gaps.ts';
+import type { Part } from './job.ts';
+import type { LaterGap, Run } from './run.ts';
+
+export type Play = (part: Part) => Promise<Run | undefined>;
+
+/** The gaps after 0, in the order in which they are tried. */
+const LATER_GAPS: readonly Gap[] = [1, 2, 'last'];
+
+const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
+
+/** The gaps that may help a request which is refused. A cancel may work only while the job that it cancels is pending. */
+function gapsToTry(name: string, spec: Spec): readonly Gap[] {
+  if (formOf(spec) === 'resource') return LATER_GAPS;
+  const action = spec.actions.find((each) => each.name === name);
+  if (action === undefined || action.after.length === 0) return [];
+  const cancelsJob = actionsBefore(action, spec).some((each) => undoesAction(action, each) && mayQueueJob(each, spec));
+  return cancelsJob ? ['pending', ...LATER_GAPS] : LATER_GAPS;
+}
+
+/** The run without faults at its base gaps. If a request is refused at every gap, it is the run that got to it soonest. */
+export async function playAtBaseGaps(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
+  const run = await play(part);
+  return run && withRefusalOvercome(run, part, spec, play);
+}
+
+async function withRefusalOvercome(refused: Run, part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
+  const { firstRefused: name } = refused;
+  const { gaps = {} } = part;
+  if (!doesNotWork(refused) || name === undefined || gapBefore(name, gaps) !== 0) return refused;
+  for (const gap of gapsToTry(name, spec)) {
+    const later = { ...part, gaps: { ...gaps, [name]: gap } };
+    const run = await play(later);
+    if (run === undefined) return undefined;
+    const isOvercome = run.unjudged === null && (!doesNotWork(run) || run.firstRefused !== name);
+    if (isOvercome) return withRefusalOvercome(run, later, spec, play);
+    if (run.isGapTooLong === true) break;
+  }
+  return refused;
+}
+
+/** The requests of an action's run whose gap varies: the action itself, and a buyer's return page after it. */
+function stepsOf(action: Action, { sentActions = [] }: Run): readonly string[] {
+  const following = sentActions.slice(sentActions.indexOf(action.name) + 1);
+  return [...(action.after.length > 0 ? [action.name] : []), ...following];
+}
+
+const gapsAfter = (base: Gap): readonly Gap[] => LATER_GAPS.slice(LATER_GAPS.indexOf(base) + 1);
+
+/** A run at a later gap, and where that gap lies. */
+interface Tried {
+  readonly action: Action;
+  readonly step: string;
+  readonly gaps: Gaps;
+  readonly run: Run;
+}
+
+async function playLaterGaps(action: Action, step: string, root: Run, play: Play): Promise<readonly Tried[]> {
+  const base = gapBefore(step, root.gaps ?? {});
+  const tried: Tried[] = [];
+  for (const gap of base === 'pending' ? [] : gapsAfter(base)) {
+    const gaps = { ...root.gaps, [step]: gap };
+    const run = await play({ schedule: [], root, action, gaps, isClientLate: true });
+    if (run === undefined) break;
+    tried.push({ action, step, gaps, run });
+    /** The whole horizon has passed, so this was the last gap. Something may have expired in the program's memory. */
+    if (run.isGapTooLong === true) break;
+  }
+  return tried;
+}
+
+const lateViolationText = ({ step, run }: Tried): string =>
+  [
+    `${run.broken.join(', ')} failed when the client waited for the program's background work before ${step}.`,
+    'The result does not count this, since a late action may rightly have no effect.',
+    'Check what the program does when a client is slow',
+  ].join(' ');
+
+/** Adds the points that only a later gap has. `runs` has the run of each action, in their order, and `root` is made of them. */
+export async function withLaterGaps(
+  root: Run,
+  runs: readonly Run[],
+  spec: Spec,
+  jobs: number,
+  play: Play,
+): Promise<Run> {
+  if (spec.worker === undefined && !root.hasBackground) return root;
+  const steps = spec.actions.flatMap((action, index) =>
+    stepsOf(action, runs[index] ?? root).map((step) => ({ action, step })),
+  );
+  const allTried = (await pooled(steps, jobs, ({ action, step }) => playLaterGaps(action, step, root, play))).flat();
+
+  const [points, warnings, tables] = [[...root.points], [...root.warnings], { ...root.tables }];
+  const laterGaps: LaterGap[] = [];
+  for (const tried of allTried) {
+    const { gaps, run } = tried;
+    if (run.broken.length > 0 && run.firstRefused === undefined) warnings.push(lateViolationText(tried));
+    if (run.broken.length > 0 || run.unjudged !== null) continue;
+    const knownCalls = new Set(points.map(({ call }) => call));
+    const own = run.points.filter(({ call, faults }) => faults.length > 0 && !knownCalls.has(call));
+    points.push(...own);
+    Object.assign(tables, run.tables);
+    laterGaps.push({ gaps, points: run.points.map(({ id }) => id), ownPoints: own.map(({ id }) => id) });
+  }
+  const workerStatements = [root, ...allTried.map(({ run }) => run)].flatMap((run) => run.workerStatements ?? []);
+  return { ...root, points, warnings, tables, laterGaps, workerStatements };
+}
+
+/**
+ * Runs a schedule at the gap to which its first point belongs. A saved failure does not say at which gap it was found, and a change of
+ * the program may have moved it. So a replay runs at each gap that has the point, and passes only if all of them do.
+ */
+export async function playAtItsGaps(part: Part, isReplay: boolean, play: Play): Promise<Run | undefined> {
+  const at = part.schedule[0]?.at ?? '';
+  const reaching = part.root?.laterGaps?.filter(({ points }) => points.includes(at)) ?? [];
+  const owner = reaching.find(({ ownPoints }) => ownPoints.includes(at));
+  const playAt = (later: LaterGap | undefined) =>
+    play(later === undefined ? part : { ...part, gaps: later.gaps, isClientLate: true });
+  const isWrong = (run: Run | undefined) => run === undefined || run.broken.length > 0 || run.unjudged !== null;
+
+  let chosen = await playAt(owner);
+  for (const later of isReplay ? reaching.filter((each) => each !== owner) : []) {
+    if (isWrong(chosen)) break;
+    const run = await playAt(later);
+    if (isWrong(run) || (run?.struck.length ?? 0) > (chosen?.struck.length ?? 0)) chosen = run;
+  }
+  return chosen;
+}
