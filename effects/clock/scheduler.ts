@@ -19,6 +19,7 @@ export interface Scheduled {
   readonly spec: Spec;
   readonly events: readonly Event[];
   readonly signal: AbortSignal;
+  readonly deployment: { readonly processor: { isAlwaysBusy: boolean } };
   /** Things that end by themselves when their time has come, such as holds at a provider. */
   readonly expiring: { readonly nextExpiry: number; expire(): void } | undefined;
   now(): number;
@@ -58,8 +59,6 @@ export class Scheduler implements Waiter {
   firstSkipAt: number | undefined;
   /** The latest step has gone past a timer. */
   hasJustSkipped = false;
-  /** The run was ended because the program did not come to rest. */
-  isRestless = false;
   private readonly run: Scheduled;
   private readonly pace: Pace;
   private readonly holds: Waiter[] = [];
@@ -169,26 +168,29 @@ export class Scheduler implements Waiter {
     if (this.isDriving) return this.rouse();
     this.isDriving = true;
     for (let waits = this.due; waits.length > 0 && !this.run.signal.aborted; waits = this.due) {
-      const isAtRest = await this.rest(waits);
+      const giveUpAt = preciseTime() + this.patienceOf(waits);
+      const isAtRest = await this.rest(waits, giveUpAt);
       const { due } = this;
       /** A wait or a hold that has begun meanwhile may come with work for the program. */
       const areSameWaits = due.length === waits.length && due.every((each) => waits.includes(each));
       if (!areSameWaits) continue;
       if (isAtRest) await this.serve(waits);
-      else this.giveUpRest(waits);
+      else if (preciseTime() > giveUpAt) this.giveUpRest(waits);
     }
     this.isDriving = false;
   }
 
-  /** False if the program is still at work when the waits are over, or when they have run out of patience. */
-  private rest(waits: readonly Pending[]): Promise<boolean> {
-    const { run } = this;
-    const { runMs } = run.spec.limits;
+  /** Half of the limit leaves a held request the time to end. The watchdog alone limits the wait for a response. */
+  private patienceOf(waits: readonly Pending[]): number {
+    const { runMs } = this.run.spec.limits;
     const active = waits.filter(({ isPassive }) => !isPassive);
-    /** Half of the limit leaves a held request the time to end. The watchdog alone limits the wait for a response. */
-    const patienceMs = Math.min(...active.map(({ stretch }) => (stretch.wait.mayEndRestless ? runMs / 2 : runMs)));
-    const giveUpAt = preciseTime() + patienceMs;
-    if (active.length > 0) run.disturbed(0);
+    return Math.min(...active.map(({ stretch }) => (stretch.wait.mayEndRestless ? runMs / 2 : runMs)));
+  }
+
+  /** False if the program is still at work when the waits have changed, or at `giveUpAt`. */
+  private rest(waits: readonly Pending[], giveUpAt: number): Promise<boolean> {
+    const { run } = this;
+    if (waits.some(({ isPassive }) => !isPassive)) run.disturbed(0);
     const known = new Set(this.pending);
     const haveWaitsChanged = () =>
       waits.some((each) => !this.pending.has(each)) || this.due.some((each) => !known.has(each));
@@ -196,12 +198,11 @@ export class Scheduler implements Waiter {
   }
 
   private giveUpRest(waits: readonly Pending[]): void {
-    const active = waits.filter(({ isPassive }) => !isPassive);
-    const mayEnd = active.filter(({ stretch }) => stretch.wait.mayEndRestless === true || !this.isVirtual);
+    const mayEnd = waits.filter(({ stretch }) => stretch.wait.mayEndRestless === true);
     for (const each of mayEnd) each.resume(false);
-    if (mayEnd.length > 0 || active.length === 0) return;
-    this.isRestless = true;
-    this.run.halt(new CouldNotRun('target', `no time can pass, since ${RESTLESS}`));
+    if (mayEnd.length > 0) return;
+    this.run.deployment.processor.isAlwaysBusy = true;
+    if (this.isVirtual) this.run.halt(new CouldNotRun('target', `no time can pass, since ${RESTLESS}`));
   }
 
   /** The program is at rest. Either some waits have something to do now, or all of them need a step. */

@@ -11,7 +11,7 @@ import { isQueued } from '../check/queued-jobs.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import type { Stretch, Wait } from '../clock/stretch.ts';
 import { Turns } from '../clock/turns.ts';
-import { horizonOf, nearHorizonOf } from '../file/horizon.ts';
+import { horizonOf, nearHorizonOf, repairTimeOf } from '../file/horizon.ts';
 import { type Grain, lengthText } from '../file/lengths.ts';
 import { CLIENT, callsIn, changesIn, isFault, PROGRAM } from '../history/events.ts';
 import { gapBefore } from '../history/gaps.ts';
@@ -92,6 +92,9 @@ export class BackgroundWork {
       );
       await context.faults.within(null, () => settle(context));
     }
+    /** The horizon may end in the middle of a periodic job. So a run that is to confirm a failure lets such a job end. */
+    if (context.scheduler.isVirtual && context.grain !== 'coarse')
+      await context.faults.within(null, () => this.advanceWhile(isUnmended, () => repairTimeOf(spec)));
   }
 
   /** Lets the program do all that it will do by itself. After a fault, the horizon passes anew. */
@@ -147,13 +150,27 @@ export class BackgroundWork {
     if (mayRepair) await this.awaitEndOf(isUnmended, () => repairMs);
   }
 
-  /** Waits while the checker finds such a violation. The time begins anew after each fault, and after each effect that was missing. */
+  /** Waits until the program has settled, and the checker finds no such violation. A job that has made an effect may still meet a fault. */
   private async awaitEndOf(isAwaited: (violation: Violation) => boolean, patienceMs: () => number): Promise<void> {
+    await settle(this.context);
+    for (let progress = -1; progress < this.progress; ) {
+      const waited = await this.advanceWhile(isAwaited, patienceMs);
+      this.hasWaitedInVain = waited === 'in vain';
+      if (waited === 'in vain') this.noteWaitInVain(patienceMs());
+      if (waited !== 'until it was mended') return;
+      progress = this.progress;
+      await settle(this.context);
+    }
+  }
+
+  /** The time begins anew after each fault, and after each effect that was missing. */
+  private async advanceWhile(
+    isAwaited: (violation: Violation) => boolean,
+    patienceMs: () => number,
+  ): Promise<'not at all' | 'until it was mended' | 'in vain'> {
     const { context, observer } = this;
-    await settle(context);
     let isBehind = await context.inBackground(() => observer.tend().then(() => this.isBehind(isAwaited)));
-    this.hasWaitedInVain = false;
-    if (!isBehind) return;
+    if (!isBehind) return 'not at all';
     for (let progress = -1; isBehind && progress < this.progress; ) {
       progress = this.progress;
       const turns = new Turns(context.deployment.dir);
@@ -170,10 +187,7 @@ export class BackgroundWork {
       const isOver = () => !isBehind || this.progress > progress;
       await this.advance({ mostMs: patienceMs(), atRest, isOver }, { awaitsJob: true });
     }
-    this.hasWaitedInVain = isBehind;
-    if (isBehind) return this.noteWaitInVain(patienceMs());
-    /** The job that has made the effect may go on, and may meet a fault. */
-    await this.awaitEndOf(isAwaited, patienceMs);
+    return isBehind ? 'in vain' : 'until it was mended';
   }
 
   private async isBehind(isAwaited: (violation: Violation) => boolean): Promise<boolean> {

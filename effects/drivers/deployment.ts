@@ -31,6 +31,8 @@ export class Deployment {
   readonly stores: readonly Store[];
   /** The processes that follow its virtual clock; undefined in real time. */
   readonly followers: Followers | undefined;
+  /** One for the whole search. Once the program was seen never to rest, its use of the processor says nothing. */
+  readonly processor: { isAlwaysBusy: boolean };
   /** Connects to a service that the harness has started, by its name. */
   readonly upstreams = new Map<string, () => Promise<Socket>>();
   readonly credentials = new Credentials();
@@ -57,7 +59,14 @@ export class Deployment {
   /** The nonces of earlier runs. Each name and id of a run contains its nonce. */
   private readonly nonces: string[] = [];
 
-  constructor(site: Site, database: Database | undefined, redis: Store | undefined, followers?: Followers) {
+  constructor(
+    site: Site,
+    database: Database | undefined,
+    redis: Store | undefined,
+    followers: Followers | undefined,
+    processor: Deployment['processor'],
+  ) {
+    this.processor = processor;
     this.followers = followers;
     this.site = site;
     this.database = database;
@@ -80,6 +89,7 @@ export class Deployment {
 
   /** Whether any of its programs uses a processor, or waits for one. */
   get isComputing(): boolean {
+    if (this.processor.isAlwaysBusy) return false;
     return this.programs.some(({ exit, process }) => exit === undefined && process.tree().some(isComputing));
   }
 

@@ -8,6 +8,7 @@ import type { Violation } from '../check/check.ts';
 import type { Stretch } from '../clock/stretch.ts';
 import { Turns } from '../clock/turns.ts';
 import { repairTimeOf } from '../file/horizon.ts';
+import { SECOND } from '../file/lengths.ts';
 import { CLIENT } from '../history/events.ts';
 import type { Snapshot } from '../history/history.ts';
 import { hasPolledInVain } from '../history/jobs.ts';
@@ -30,6 +31,8 @@ export class RecordWatch {
   /** The invariants that every reading has found false. */
   private alwaysFalse: readonly (string | null)[] | undefined;
   private lastTurnAtMs = 0;
+  /** Since when every reading has found some invariant false. */
+  private falseSinceMs: number | undefined;
   private isDone = false;
 
   constructor(context: RunContext, observer: Observer) {
@@ -49,9 +52,10 @@ export class RecordWatch {
 
     const reading = await readMidway(context, observer);
     turns?.ignoreFilesSoFar();
-    const countsAtMs = this.lastTurnAtMs + repairTimeOf(context.spec);
+    const repairMs = repairTimeOf(context.spec);
     /** A job that leaves no trace may still be at work after a turn, so the records are then read once more. */
-    this.dueAtMs = hasTurnEnded && countsAtMs > passedMs ? countsAtMs : Infinity;
+    const readAgainAtMs = this.lastTurnAtMs + repairMs;
+    this.dueAtMs = this.lastTurnAtMs > 0 && readAgainAtMs > passedMs ? readAgainAtMs : Infinity;
     if (reading instanceof CouldNotRun) return this.noteUnreadable(reading);
     /** A hold may rightly expire from now on, and this reading shows whether it was there. */
     observer.keep({ ...reading, moment: 'before-clock' });
@@ -60,9 +64,14 @@ export class RecordWatch {
     const violations = violationsAt(reading, context, observer);
     const broken = violations.filter(isBrokenInvariant).map(({ name }) => name);
     this.alwaysFalse = broken.filter((name) => this.alwaysFalse?.includes(name) ?? true);
+    /** The reading may have caught a job halfway, and large steps would keep it there. */
+    if (broken.length > 0 && this.falseSinceMs === undefined) stretch.stir();
+    this.falseSinceMs = broken.length === 0 ? undefined : (this.falseSinceMs ?? passedMs);
+    const suspectSinceMs = Math.max(this.lastTurnAtMs, this.falseSinceMs ?? passedMs);
+    const countsAtMs = suspectSinceMs + repairMs;
     if (violations.some(isDoubleInRecord)) return this.count(reading, broken.length > 0 && passedMs >= countsAtMs);
     if (broken.length === 0) return;
-    if (passedMs < countsAtMs) this.dueAtMs = countsAtMs;
+    if (passedMs < countsAtMs) this.dueAtMs = Math.min(countsAtMs, passedMs + 2 * (passedMs - suspectSinceMs) + SECOND);
     else if (broken.every((name) => this.awaitsFirstPoll(name))) this.dueAtMs = 2 * passedMs + 1;
     else await this.count(reading, true);
   }

@@ -82,6 +82,8 @@ export class RunContext {
   readonly invariantsAwaitingPoll = new Set<string>();
   /** The program has had fewer turns than one of the `gaps` asks for. */
   isGapTooLong = false;
+  /** A slow timer has caused the `problem` of the watchdog. */
+  isProblemLate = false;
   private driver: Driver | undefined;
 
   /** The values of the placeholders. */
@@ -274,7 +276,10 @@ export class RunContext {
   readonly until: Watchdog['until'] = (work) => this.watchdog.until(work);
   readonly pause: Watchdog['pause'] = (ms) => this.watchdog.pause(ms);
   readonly disturbed: Watchdog['disturbed'] = (ms) => this.watchdog.disturbed(ms);
-  readonly refuse: Watchdog['refuse'] = (problem) => this.watchdog.refuse(problem);
+  readonly refuse: Watchdog['refuse'] = (problem) => {
+    if (this.watchdog.problem === undefined) this.isProblemLate = this.scheduler.isLate;
+    this.watchdog.refuse(problem);
+  };
   readonly halt: Watchdog['halt'] = (problem) => this.watchdog.halt(problem);
   readonly flooded = (): void => this.watchdog.endAt({ kind: 'calls' });
   readonly start: Processes['start'] = (...args) => this.processes.start(...args);

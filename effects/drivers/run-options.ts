@@ -53,6 +53,8 @@ export interface Baseline {
   /** These two are explained in `RunOptions`. */
   readonly pollingTransactions?: readonly string[] | undefined;
   readonly gaps?: Gaps | undefined;
+  /** The reads that the file does not name, and that a slow timer sends even without faults. They cause no violation. */
+  readonly unknownTimerReads?: readonly string[] | undefined;
   readonly jobTimes?: JobTimes | undefined;
   /** The invariants that are false until the worker's first poll, for longer than the repair time. */
   readonly invariantsAwaitingPoll?: readonly string[] | undefined;

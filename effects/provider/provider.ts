@@ -71,8 +71,8 @@ const WRITE_FAULTS = CALL_FAULT_NAMES.filter((name) => !isQuirk(name));
 const READ_FAULTS = CALL_FAULT_NAMES.filter((name) => faultNamed(name).atReads);
 
 export class Provider {
-  /** Reads that the file does not name, and that the mock could not answer. */
-  readonly unknownReads = new Set<string>();
+  /** Reads that the file does not name, and that the mock could not answer, each with whether only slow timers have sent it. */
+  readonly unknownReads = new Map<string, boolean>();
   /** The effects of which a hold has expired. */
   readonly lapsed = new Set<string>();
   readonly pages: Pages;
@@ -251,7 +251,8 @@ export class Provider {
         `the program called ${what}: add it to an effect, or to the "routes" of the service`,
       );
     }
-    if (named === undefined && service.upstream === undefined) this.unknownReads.add(what);
+    if (named === undefined && service.upstream === undefined)
+      this.unknownReads.set(what, this.host.scheduler.isLate && this.unknownReads.get(what) !== false);
     const waited =
       named &&
       (await this.hold(wire, `${service.name} ${named.route}`, routeText(request), ['a slow request', 'a slow reply']));

@@ -2,29 +2,32 @@
  * Searches the gaps before the client's steps (`history/gaps.ts`). The harness cannot tell whether a late change of the program is a
  * job, for which a client waits, or an expiry, before which it comes. So it tries both orders:
  * - The *base gap* of a request is the smallest at which it succeeds. All faults are tried there.
- * - Each later gap gets faults only at the calls that no earlier one has. A refusal there is no failure.
+ * - Each later gap gets faults at the calls that no earlier one has, and single faults at its writes to providers. A refusal there is
+ *   no failure, but a double is.
  */
 import { pooled } from '../../harness/search/pooled.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
 import { type Action, formOf, type Spec } from '../file/spec.ts';
 import { type Gap, type Gaps, gapBefore } from '../history/gaps.ts';
+import { isProviderWrite, parsePoint } from '../history/points.ts';
 import type { Part } from './job.ts';
 import type { LaterGap, Run } from './run.ts';
 
 export type Play = (part: Part) => Promise<Run | undefined>;
 
-/** The gaps after 0, in the order in which they are tried. */
-const LATER_GAPS: readonly Gap[] = [1, 2, 'last'];
+/** A request that is refused is tried after each turn, up to so many. */
+const MAX_TURNS = 8;
+const EVERY_GAP: readonly Gap[] = [...Array.from({ length: MAX_TURNS }, (_, index) => index + 1), 'last'];
 
 const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
 
 /** The gaps that may help a request which is refused. A cancel may work only while the job that it cancels is pending. */
 function gapsToTry(name: string, spec: Spec): readonly Gap[] {
-  if (formOf(spec) === 'resource') return LATER_GAPS;
+  if (formOf(spec) === 'resource') return EVERY_GAP;
   const action = spec.actions.find((each) => each.name === name);
   if (action === undefined || action.after.length === 0) return [];
   const cancelsJob = actionsBefore(action, spec).some((each) => undoesAction(action, each) && mayQueueJob(each, spec));
-  return cancelsJob ? ['pending', ...LATER_GAPS] : LATER_GAPS;
+  return cancelsJob ? ['pending', ...EVERY_GAP] : EVERY_GAP;
 }
 
 /** The run without faults at its base gaps. If a request is refused at every gap, it is the run that got to it soonest. */
@@ -54,7 +57,7 @@ function stepsOf(action: Action, { sentActions = [] }: Run): readonly string[] {
   return [...(action.after.length > 0 ? [action.name] : []), ...following];
 }
 
-const gapsAfter = (base: Gap): readonly Gap[] => LATER_GAPS.slice(LATER_GAPS.indexOf(base) + 1);
+const gapsAfter = (base: Gap): readonly Gap[] => (typeof base === 'number' ? [base + 1, base + 2, 'last'] : []);
 
 /** A run at a later gap, and where that gap lies. */
 interface Tried {
@@ -67,7 +70,7 @@ interface Tried {
 async function playLaterGaps(action: Action, step: string, root: Run, play: Play): Promise<readonly Tried[]> {
   const base = gapBefore(step, root.gaps ?? {});
   const tried: Tried[] = [];
-  for (const gap of base === 'pending' ? [] : gapsAfter(base)) {
+  for (const gap of gapsAfter(base)) {
     const gaps = { ...root.gaps, [step]: gap };
     const run = await play({ schedule: [], root, action, gaps, isClientLate: true });
     if (run === undefined) break;
@@ -85,7 +88,7 @@ const lateViolationText = ({ step, run }: Tried): string =>
     'Check what the program does when a client is slow',
   ].join(' ');
 
-/** Adds the points that only a later gap has. `runs` has the run of each action, in their order, and `root` is made of them. */
+/** Adds the points that only a later gap has, or returns its run if that has a double. `runs` has the run of each action, in their order, and `root` is made of them. */
 export async function withLaterGaps(
   root: Run,
   runs: readonly Run[],
@@ -99,6 +102,9 @@ export async function withLaterGaps(
   );
   const allTried = (await pooled(steps, jobs, ({ action, step }) => playLaterGaps(action, step, root, play))).flat();
 
+  const doubled = allTried.find(({ run }) => run.harms.some(({ rule }) => rule === 'SAGA-DOUBLE'));
+  if (doubled !== undefined) return doubled.run;
+
   const [points, warnings, tables] = [[...root.points], [...root.warnings], { ...root.tables }];
   const laterGaps: LaterGap[] = [];
   for (const tried of allTried) {
@@ -109,7 +115,13 @@ export async function withLaterGaps(
     const own = run.points.filter(({ call, faults }) => faults.length > 0 && !knownCalls.has(call));
     points.push(...own);
     Object.assign(tables, run.tables);
-    laterGaps.push({ gaps, points: run.points.map(({ id }) => id), ownPoints: own.map(({ id }) => id) });
+    const isServedAfterTurn = run.firstRefused === undefined && run.isGapTooLong !== true;
+    laterGaps.push({
+      gaps,
+      points: run.points.map(({ id }) => id),
+      ownPoints: own.map(({ id }) => id),
+      isServedAfterTurn,
+    });
   }
   const workerStatements = [root, ...allTried.map(({ run }) => run)].flatMap((run) => run.workerStatements ?? []);
   return { ...root, points, warnings, tables, laterGaps, workerStatements };
@@ -118,6 +130,7 @@ export async function withLaterGaps(
 /**
  * Runs a schedule at the gap to which its first point belongs. A saved failure does not say at which gap it was found, and a change of
  * the program may have moved it. So a replay runs at each gap that has the point, and passes only if all of them do.
+ * The same call to a provider may be made by other code after a job, so a single fault at a write is run at those gaps too.
  */
 export async function playAtItsGaps(part: Part, isReplay: boolean, play: Play): Promise<Run | undefined> {
   const at = part.schedule[0]?.at ?? '';
@@ -127,8 +140,12 @@ export async function playAtItsGaps(part: Part, isReplay: boolean, play: Play): 
     play(later === undefined ? part : { ...part, gaps: later.gaps, isClientLate: true });
   const isWrong = (run: Run | undefined) => run === undefined || run.broken.length > 0 || run.unjudged !== null;
 
+  const { place, companion } = parsePoint(at);
+  const isAtWrite = part.schedule.length === 1 && companion === undefined && isProviderWrite(place);
+  const others = reaching.filter((each) => each !== owner && (isReplay || (isAtWrite && each.isServedAfterTurn)));
+
   let chosen = await playAt(owner);
-  for (const later of isReplay ? reaching.filter((each) => each !== owner) : []) {
+  for (const later of others) {
     if (isWrong(chosen)) break;
     const run = await playAt(later);
     if (isWrong(run) || (run?.struck.length ?? 0) > (chosen?.struck.length ?? 0)) chosen = run;

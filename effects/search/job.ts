@@ -28,6 +28,8 @@ export type Part = {
   readonly root: Run | undefined;
   /** With `--power-loss`: a failure is run again with less loss. */
   readonly control?: Control;
+  /** This one run does without the clock. It needs a new process. */
+  readonly isRealTime?: boolean;
 } & Pick<
   RunOptions,
   | 'schedule'
@@ -51,6 +53,7 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
   readonly open?: ((context: RunContext) => Driver) | undefined;
   /** With `--power-loss`, if it can run: the path of the supervisor. */
   readonly supervisor: string | undefined;
+  readonly processor: Deployment['processor'];
   newDatabase(): Database | undefined;
   /** The processes that follow this job's clock. Undefined if it runs without one. */
   followers(): Followers | undefined;
@@ -74,15 +77,16 @@ export class Job {
 
   /** Runs the schedule in a new process, with a new folder and database. Undefined if the search was ended first. */
   async playFresh(part: Part): Promise<Run | undefined> {
-    const { site, spec, newDatabase, supervisor } = this.options;
+    const { site, spec, newDatabase, supervisor, processor } = this.options;
     await this.clear();
-    const followers = this.options.followers();
-    followers?.clock.reset();
+    this.options.followers()?.clock.reset();
+    const followers = part.isRealTime === true ? undefined : this.options.followers();
     this.deployment = new Deployment(
       site,
       newDatabase(),
       spec.redis && new Redis(followers?.clock.environment),
       followers,
+      processor,
     );
     if (supervisor !== undefined) this.deployment.machine = new Machine(this.deployment.dir, supervisor, part.control);
     return this.play(this.deployment, part);

@@ -25,10 +25,10 @@ import { Job, type JobOptions, type Part } from './job.ts';
 import { Jumps } from './jumps.ts';
 import { withMissingSync } from './missing-sync.ts';
 import { playOutlastingRetries } from './outages.ts';
-import { mayWorkInRealTime, underClockText, WORKS_ONLY_SO, whyClockCannotWork } from './real-time.ts';
+import { betterOf, mayWorkInRealTime, whyClockCannotWork } from './real-time.ts';
 import { isReused, Reuse } from './reuse.ts';
 import { playRoot } from './root.ts';
-import { hasPassed, type Run } from './run.ts';
+import type { Run } from './run.ts';
 
 export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly spec: Spec;
@@ -66,8 +66,7 @@ export class EffectsPlayer {
   private readonly jumps = new Jumps();
   /** Why the clock is not used, as far as the options, the file or the run without faults have shown that. */
   private knownWhyRealTime: string | undefined;
-  /** The run without faults is being tried in real time, and the clock may still be used after it. */
-  private isTryingRealTime = false;
+  private readonly processor = { isAlwaysBusy: false };
   private readonly reuse: Reuse | undefined;
 
   constructor(options: PlayerOptions) {
@@ -90,44 +89,38 @@ export class EffectsPlayer {
     traced?: string,
   ): Promise<Run | undefined> => {
     const { spec, jobs = 1, isReplay = false } = this.options;
-    const playWithJumps = (part: Part) =>
-      this.jumps.play(part.schedule, (scheduleWithJump, grain) => {
-        const needsNewProcess = isRepeat || grain !== 'coarse';
-        return this.playOnJob({ ...part, schedule: scheduleWithJump, grain, traced }, needsNewProcess);
-      });
     const { scope } = parsePoint(schedule[0]?.at ?? '');
     const action = spec.actions.find(({ name }) => name === scope) ?? spec.actions[0];
     const isRoot = root === undefined && schedule.length === 0;
-    const playWithOutages = (part: Part) => playOutlastingRetries(part, spec, playWithJumps);
-    const playOnce = () =>
-      isRoot
-        ? playRoot(spec, jobs, playWithJumps)
-        : playAtItsGaps({ schedule, root, action }, isReplay, playWithOutages);
+    const playOnce = (isRealTime: boolean) => {
+      const playWithJumps = (part: Part) =>
+        this.jumps.play(part.schedule, (scheduleWithJump, grain) => {
+          const needsNewProcess = isRepeat || isRealTime || grain !== 'coarse';
+          return this.playOnJob({ ...part, schedule: scheduleWithJump, grain, traced, isRealTime }, needsNewProcess);
+        });
+      const playWithOutages = (part: Part) => playOutlastingRetries(part, spec, playWithJumps);
+      if (isRoot) return playRoot(spec, jobs, playWithJumps);
+      return playAtItsGaps({ schedule, root, action }, isReplay, playWithOutages);
+    };
 
     this.knownWhyRealTime ??= root?.whyRealTime ?? root?.unclocked;
     const whyRealTime = this.whyRealTime();
-    const run = await playOnce();
+    const run = await playOnce(false);
     if (run === undefined) return undefined;
     if (whyRealTime !== undefined) return { ...run, whyRealTime, ...(spec.clock && { unclocked: whyRealTime }) };
 
     /** A file that does not ask for the clock must not be left without a verdict because of it. */
     const isClockOptional = spec.clock === undefined;
-    if (isClockOptional && run.unjudged?.includes(RESTLESS)) this.knownWhyRealTime ??= RESTLESS;
+    if (isClockOptional && this.processor.isAlwaysBusy) this.knownWhyRealTime ??= RESTLESS;
     /** Once a process is seen to ignore the clock, this schedule and all later ones are run without it. */
     if (this.whyRealTime() !== undefined) return this.play(schedule, root, isRepeat, traced);
-    return isRoot && !isRepeat && isClockOptional ? this.inRealTimeIfOnlyThatWorks(run, playOnce) : run;
-  };
+    const isConfirmingFailure = isRepeat && run.unjudged === null;
+    if (!isClockOptional || isConfirmingFailure || !mayWorkInRealTime(run, isRoot)) return run;
 
-  private async inRealTimeIfOnlyThatWorks(root: Run, playAgain: () => Promise<Run | undefined>): Promise<Run> {
-    if (!mayWorkInRealTime(root)) return root;
-    this.isTryingRealTime = true;
-    const real = await playAgain().finally(() => {
-      this.isTryingRealTime = false;
-    });
-    if (real === undefined || !hasPassed(real)) return root;
-    this.knownWhyRealTime = WORKS_ONLY_SO;
-    return { ...real, whyRealTime: WORKS_ONLY_SO, warnings: [...real.warnings, underClockText(root)] };
-  }
+    const chosen = betterOf(run, await playOnce(true), isRoot);
+    if (isRoot) this.knownWhyRealTime ??= chosen.whyRealTime;
+    return chosen;
+  };
 
   /** Warnings about what has changed on the user's own database server during the search. */
   async takeServerChanges(): Promise<readonly string[]> {
@@ -187,7 +180,7 @@ export class EffectsPlayer {
     if (ownFollowers !== undefined) this.clocks.push(ownFollowers);
     /** The job asks before each run, since the clock may have been given up since the last one. */
     const followers = () => {
-      if (this.whyRealTime() === undefined && !this.isTryingRealTime) return ownFollowers;
+      if (this.whyRealTime() === undefined) return ownFollowers;
       ownFollowers?.clock.reset();
       return undefined;
     };
@@ -200,7 +193,19 @@ export class EffectsPlayer {
 
     const isKeeping = this.reuse !== undefined;
     const newDatabase = () => server && new Database(server, { isPruned, isKeeping });
-    return new Job({ spec, here, watcher, signal, open, supervisor, site, isKeeping, newDatabase, followers });
+    return new Job({
+      spec,
+      here,
+      watcher,
+      signal,
+      open,
+      supervisor,
+      site,
+      isKeeping,
+      newDatabase,
+      followers,
+      processor: this.processor,
+    });
   }
 
   private readonly removeAll = (): void => {

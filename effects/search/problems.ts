@@ -26,16 +26,17 @@ export function problemOf(
   return undefined;
 }
 
-function unknownRead(context: RunContext): CouldNotRun | undefined {
-  const text = unknownReadText(context);
-  return text === undefined ? undefined : new CouldNotRun('adapter', text);
+/** The program has read something that the mock could not answer, so whatever it did next may follow from that. */
+function unknownRead({ provider, root }: RunContext): CouldNotRun | undefined {
+  const suspects = [...provider.unknownReads].filter(
+    ([read, isOfTimer]) => !(isOfTimer && root?.unknownTimerReads?.includes(read)),
+  );
+  const [read] = suspects[0] ?? [];
+  return read === undefined ? undefined : new CouldNotRun('adapter', unknownReadText(read));
 }
 
-/** The program has read something that the mock could not answer, so whatever it did next may follow from that. */
-export function unknownReadText({ provider }: RunContext): string | undefined {
-  const [read] = provider.unknownReads;
-  return read && `the program read ${read}: add it as "read" or "list" of an effect, or to the "routes" of the service`;
-}
+export const unknownReadText = (read: string): string =>
+  `the program read ${read}: add it as "read" or "list" of an effect, or to the "routes" of the service`;
 
 /**
  * A 200 whose effect is missing may be an error that only its body reports. If the response differs from that in the run without

@@ -1,10 +1,9 @@
 /** When a search cannot use the clock, and runs in real time. Each reason completes the sentence "It ran in real time, since …". */
 import type { Spec } from '../file/spec.ts';
-import type { Run } from './run.ts';
+import { hasPassed, type Run } from './run.ts';
 
 export const BY_FLAG = '--real-time was given';
 export const FOR_POWER_LOSS = '--power-loss needs it';
-export const WORKS_ONLY_SO = 'the run without faults works only in real time';
 
 /** The program relies on a server that the harness does not start. */
 export function whyClockCannotWork({ database, server, services, allow = [] }: Spec): string | undefined {
@@ -18,13 +17,21 @@ export function whyClockCannotWork({ database, server, services, allow = [] }: S
 }
 
 /**
- * Whether this run without faults may have gone wrong only because of the clock, as if the program waits for something outside. That
- * can make a request fail or an effect stay away. It is no excuse for a double or a broken invariant, which real time would only hide.
+ * Whether this run may have gone wrong only because of the clock. A slow timer may have made a call that the file does not name. And a
+ * program that waits for something outside may fail a request without faults, or miss an effect. That is no excuse for a double or a
+ * broken invariant, which real time would only hide.
  */
-export function mayWorkInRealTime({ harms, unjudged, blame }: Run): boolean {
-  if (unjudged !== null) return blame === 'target';
-  return harms.length > 0 && !harms.some(({ rule }) => rule === 'SAGA-DOUBLE' || rule === 'EFFECT-INVARIANT');
+export function mayWorkInRealTime({ harms, unjudged, blame, isProblemLate }: Run, isRoot: boolean): boolean {
+  if (unjudged !== null) return isProblemLate === true || (isRoot && blame === 'target');
+  return isRoot && harms.length > 0 && !harms.some(({ rule }) => rule === 'SAGA-DOUBLE' || rule === 'EFFECT-INVARIANT');
 }
 
-export const underClockText = ({ harms: [first], unjudged }: Run): string =>
-  `under the clock, the run without faults went wrong: ${unjudged ?? `${first?.harm}: ${first?.cause}`}`;
+/** The run in real time counts if it has passed, or if only it has a verdict. A warning then says what the clock has shown. */
+export function betterOf(underClock: Run, real: Run | undefined, isRoot: boolean): Run {
+  const { unjudged, harms } = underClock;
+  const isBetter = hasPassed(real) || (unjudged !== null && real?.unjudged === null);
+  if (real === undefined || !isBetter) return underClock;
+  const subject = isRoot ? 'the run without faults' : 'a schedule';
+  const warning = `under the clock, ${subject} went wrong: ${unjudged ?? `${harms[0]?.harm}: ${harms[0]?.cause}`}`;
+  return { ...real, whyRealTime: `${subject} works only in real time`, warnings: [...real.warnings, warning] };
+}

@@ -32,7 +32,8 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
   /** Only the jobs that have run an action are used, since any other would first have to start its own process. */
   const startedJobs = Math.min(jobs, actions.length);
   const root = atBaseGaps && (await withLaterGaps(atBaseGaps, runs, spec, startedJobs, play));
-  return root && withPreparedRequests(root, spec, startedJobs, play);
+  if (root === undefined || !hasPassed(root)) return root;
+  return withPreparedRequests(root, spec, startedJobs, play);
 }
 
 const pollingTransactionsOf = (runs: readonly Run[]): string[] => [
@@ -121,6 +122,7 @@ function joined(runs: readonly Run[]): Run | undefined {
         pickupMs: Math.max(...runs.map(({ jobTimes }) => jobTimes?.pickupMs ?? 0)),
         workMs: Math.max(...runs.map(({ jobTimes }) => jobTimes?.workMs ?? 0)),
       },
+      unknownTimerReads: runs.flatMap(({ unknownTimerReads = [] }) => unknownTimerReads),
       invariantsAwaitingPoll: runs.flatMap(({ invariantsAwaitingPoll = [] }) => invariantsAwaitingPoll),
       workerStatements: runs.flatMap(({ workerStatements = [] }) => workerStatements),
       hasPointInJob: runs.some(({ hasPointInJob }) => hasPointInJob),

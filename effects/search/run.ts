@@ -35,6 +35,8 @@ const laterGapSchema = z.object({
   /** The ids of the points that a run with these gaps has, and of those that no earlier gap has. */
   points: z.array(z.string()),
   ownPoints: z.array(z.string()),
+  /** The program has had the turns that the gap asks for, and has then refused no request. */
+  isServedAfterTurn: z.boolean(),
 });
 export type LaterGap = z.infer<typeof laterGapSchema>;
 
@@ -106,6 +108,10 @@ export const runSchema = playedSchema.extend({
   time: z.object({ jumpMs: z.number().optional(), turnMs: z.number().optional(), hasSkipped: z.boolean() }).optional(),
   /** Why it was run without the clock that its file asks for. */
   unclocked: z.string().optional(),
+  /** Only of the run without faults: the reads that the file does not name, and that a slow timer has sent. */
+  unknownTimerReads: z.array(z.string()).optional(),
+  /** What keeps it from being judged was done by a slow timer, such as a call that the file does not name. */
+  isProblemLate: z.boolean().optional(),
   /** Why it was run in real time. */
   whyRealTime: z.string().optional(),
   /** In real time, that is `limits.repairMs`. */

@@ -50,6 +50,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
   reportUnnamedItems(context, history, violations);
   const warnings = violations.length > 0 ? [] : warningsOf(context, recording, verdict.warnings);
   const { found, missed } = context.lookups.all;
+  const unknownTimerReads = [...context.provider.unknownReads].flatMap(([read, isOfTimer]) => (isOfTimer ? read : []));
   const hasOnlyHung =
     history.limit?.kind === 'time' && violations.length > 0 && violations.every(({ rule }) => rule === 'EFFECT-ENDS');
 
@@ -78,6 +79,9 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     orders: recording.ordersByEffect ?? {},
     ...(isFaultless && { requestMs: Object.fromEntries(context.requestMs), gaps: context.gaps }),
     ...(context.schedule.length === 0 && requestsOf(history)),
+    ...(isFaultless && { unknownTimerReads }),
+    ...(problem !== undefined &&
+      (context.isProblemLate || (isFaultless && unknownTimerReads.length > 0)) && { isProblemLate: true }),
     ...(context.isGapTooLong && { isGapTooLong: true }),
     horizonMs: scheduler.isVirtual ? horizonOf(spec) : spec.limits.repairMs,
     ...(spec.worker !== undefined && workerFactsOf(context, history)),
@@ -175,7 +179,6 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
   const { provider, deployment } = context;
   const outage = context.outageLimitsOf(context.schedule[0]?.fault ?? 'down');
   const limits = `limits.outageTries (${outage.tries}) or limits.outageMs (${outage.ms})`;
-  const unknownRead = unknownReadText(context);
   return [
     ...deployment.takeDeaths(),
     ...provider.pages.warnings,
@@ -189,7 +192,7 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
       (call) =>
         `the program retried ${call} until the outage ended at ${limits}, so it never gave up, and that path is untested`,
     ),
-    ...(unknownRead === undefined ? [] : [unknownRead]),
+    ...[...provider.unknownReads.keys()].slice(0, 1).map(unknownReadText),
     ...[...context.invariantsAwaitingPoll].map(
       (name) =>
         `the invariant ${name} stayed false until the worker's next poll, for longer than the repair time: give it "eventually": true, or raise limits.repairMs`,

@@ -97,11 +97,11 @@ test('a credential in a value that has changed stays hidden, also where it is cu
   expect(text).not.toContain('x9Kp');
 });
 
-test('each of two runs that pass reads its books once', async () => {
+test('each of two runs that pass reads its books only before and after the horizon', async () => {
   const log = join(folder, 'readings');
   const file = stamps('add/call', booksAfter(`echo read >> ${log}`));
   const { exitCode, text } = await replayed(file, 'throttled', 'buy/desk POST /ask#1');
-  expect([exitCode, readFileSync(log, 'utf8')], text).toEqual([0, 'read\nread\n']);
+  expect([exitCode, readFileSync(log, 'utf8')], text).toEqual([0, 'read\n'.repeat(4)]);
 });
 
 test('what a command for the books reads at a service is no step', async () => {

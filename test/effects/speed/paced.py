@@ -16,6 +16,7 @@ STYLE = sys.argv[1].replace("-", "_")
 PACE = float(os.environ["PACE"])
 HOME = Path(os.environ["HOME"])
 turnstile = threading.Lock()
+imbalance = 0
 
 
 def pause(seconds):
@@ -114,6 +115,85 @@ def has_a_budget(order):
     return 200
 
 
+def reports_its_usage(order, method="POST"):
+    """Right. Once a minute it makes a call that has nothing to do with the order."""
+
+    def report():
+        while True:
+            pause(60)
+            try:
+                urllib.request.urlopen(urllib.request.Request(os.environ["BANK_URL"] + "/usage", method=method))
+            except OSError:
+                pass
+
+    later(report)
+    for _ in range(2):
+        try:
+            charge(order if method == "POST" else None)
+            return 200
+        except OSError:
+            pass
+    return 503
+
+
+def reads_its_usage_and_has_no_key(order):
+    """Wrong."""
+    return reports_its_usage(order, method="GET")
+
+
+def moves_fees(order):
+    """Right. Every ten seconds it moves fees in ten small steps, during which GET /imbalance is not 0."""
+
+    def move():
+        global imbalance
+        while True:
+            pause(10)
+            for imbalance in range(10, -1, -1):
+                pause(0.01)
+
+    later(move)
+    charge(order)
+    return 200
+
+
+def never_sleeps(order):
+    """Right."""
+    later(lambda: compute(10**6))
+    charge(order)
+    return 200
+
+
+# The second requests, which follow a job.
+
+
+def collect(order):
+    """Right: it serves a customer for five minutes after the last stage of the job."""
+    ready = HOME / f"{order}.ready"
+    if not ready.exists() or time.time() - ready.stat().st_mtime > 300:
+        return 403
+    charge(order)
+    return 200
+
+
+def settle_twice(order):
+    """Wrong once the job is done."""
+    charge(order)
+    if (HOME / f"{order}.ready").exists():
+        charge()
+    return 200
+
+
+def settle_without_a_key(order):
+    """Wrong once the job is done, and then only after a fault."""
+    for _ in range(2):
+        try:
+            charge(None if (HOME / f"{order}.ready").exists() else order)
+            return 200
+        except OSError:
+            pass
+    return 503
+
+
 # The styles of the worker. Each takes the file of a job.
 
 
@@ -147,6 +227,18 @@ def forgets(job):
     charge(job.stem)
 
 
+def has_three_stages(job):
+    for stage in ("checked", "priced", "ready"):
+        pause(1)
+        job.with_suffix(f".{stage}").touch()
+    job.unlink()
+
+
+def has_one_stage(job):
+    pause(2)
+    job.rename(job.with_suffix(".ready"))
+
+
 def claims_nothing(job):
     """Wrong beside a second instance, which takes the same job."""
     pause(0.2)
@@ -156,10 +248,16 @@ def claims_nothing(job):
 
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
-        respond = queue if os.environ.get("HAS_WORKER") else globals()[STYLE]
-        self.send_response(respond(self.path.split("/")[-1]))
+        _, name, order = self.path.split("/")
+        first = queue if os.environ.get("HAS_WORKER") else globals()[STYLE]
+        self.send_response((first if name == "pay" else globals()[name])(order))
         self.send_header("Content-Length", "0")
         self.end_headers()
+
+    def do_GET(self):
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(str(imbalance).encode())
 
 
 if "work" not in sys.argv:
