@@ -137,6 +137,9 @@ export function renamed<Value>(value: Value, names: ReadonlyMap<string, string>)
   }
   const entries = value instanceof Map ? [...value] : Object.entries(value);
   const copies = entries.map(([key, each]) => [renamed(key, names), renamed(each, names)] as const);
+  /** If two keys get the same name, the last entry wins. Which one that is must not depend on their old names. */
+  const hasMergedKeys = new Set(copies.map(([key]) => key)).size < copies.length;
+  if (hasMergedKeys) sorted(copies, ([, each]) => dataText(each));
   return (value instanceof Map ? new Map(copies) : Object.fromEntries(copies)) as Value;
 }
 

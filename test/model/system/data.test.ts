@@ -68,3 +68,11 @@ test.each([3, 26])('the text of a Set of %i has its members in order', (size) =>
   const letters = [...'abcdefghijklmnopqrstuvwxyz'.slice(0, size)];
   expect(dataText(new Set(letters.toReversed()))).toBe(`Set{${letters.map((each) => `"${each}"`).join(', ')}}`);
 });
+
+test('if two keys get the same name, the entry that is kept does not depend on their order', () => {
+  const mask = new Map([
+    ['a', '?'],
+    ['b', '?'],
+  ]);
+  expect(renamed({ a: 1, b: 2 }, mask)).toEqual(renamed({ a: 2, b: 1 }, mask));
+});
