@@ -76,12 +76,6 @@ const saysOnlyAccepted = (operation: Operation, history: History): boolean =>
 
 const latestOperationIn = ({ operations }: History): Operation | undefined => inOrderOfBeginning(operations).at(-1);
 
-/** The last request of the operation that began last. */
-export function latestRequestIn(history: History): CallEvent | undefined {
-  const latest = latestOperationIn(history);
-  return latest && requestsOf(latest, history).at(-1);
-}
-
 /** Whether the server has said that the operation which began last only queues a job. */
 export function isQueued(history: History): boolean {
   const latest = latestOperationIn(history);

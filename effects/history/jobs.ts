@@ -1,15 +1,5 @@
 /** What a history shows of the worker's jobs: where each was taken and acknowledged. It knows no queue library, only statements. */
-import {
-  type CallEvent,
-  callsIn,
-  type Event,
-  isCrash,
-  isRestart,
-  isUnclear,
-  PROGRAM,
-  SECOND_WORKER,
-  WORKER,
-} from './events.ts';
+import { type CallEvent, callsIn, type Event, isCrash, isRestart, PROGRAM, SECOND_WORKER, WORKER } from './events.ts';
 import { hasFoundNothing, hasWritten, isBookkeeping, shareTable } from './statements.ts';
 import { sentAt, timeOf } from './time.ts';
 
@@ -146,20 +136,4 @@ function acknowledgementOf(
   );
   if (removesItem(taken) && !isKeptElsewhere) return taken;
   return queueWrites.findLast(followsEffect);
-}
-
-/**
- * After how many faults a retry has got a clear response. Each fault counts once, since a job that meets a stored error may repeat
- * its earlier calls for ever, and get a clear response to them each time.
- */
-export function clearedUpFaultsIn(calls: readonly CallEvent[]): number {
-  const clearedUp = new Set<CallEvent | undefined>();
-  let latestFault: CallEvent | undefined;
-  let wasUnclear = false;
-  for (const call of calls) {
-    if (wasUnclear && !isUnclear(call)) clearedUp.add(latestFault);
-    if (call.fault !== null) latestFault = call;
-    wasUnclear = isUnclear(call);
-  }
-  return clearedUp.size;
 }

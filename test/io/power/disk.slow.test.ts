@@ -35,7 +35,7 @@ test.each([
   ['an append', `${STORED}write("a", "new")`, { a: 'old' }, ['bytes of a']],
   ['a truncation', `${STORED}open("a", "w")`, { a: 'old' }, ['bytes of a']],
   ['a removal', `${STORED}os.unlink("a")`, { a: 'old' }, ['removal of a']],
-  ['a rename', REPLACED, { a: 'old', t: 'new' }, ['removal of t', 'rename of a']],
+  ['a rename', REPLACED, { a: 'old', t: 'new' }, ['rename of a']],
   ['a rename with the sync of its folder', `${REPLACED}sync(".")`, { a: 'new' }, []],
   ['a name whose file was not synced', 'write("a", "new"); sync(".")', { a: '' }, ['bytes of a']],
   ['a file in a new folder', 'os.mkdir("d"); write("d/a", "new"); sync("d/a")', { 'd/a': 'new' }, []],

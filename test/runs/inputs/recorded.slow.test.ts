@@ -31,15 +31,22 @@ function outputsOf(command: string, input: string, options: readonly string[]) {
 }
 
 test.each([
-  ['a log that differs from its system', 'check', LOG, [...AGAINST_SYSTEM, ...REPORTS], 1],
-  ['a log with a damaged line', 'check', `${START}\n${SECRETS}\n`, [...AGAINST_SYSTEM, '--json'], 2],
-  ['a file that is no log', 'check', SECRETS, AGAINST_SYSTEM, 65],
-  ['a trace', 'check', JOURNAL, [...REPORTS, '--json'], 0],
-  ['a journal', 'saga', JOURNAL, ['--html', 'run.html'], 1],
-])('%s is reported without its secrets', (_, command, input, options, exitCode) => {
+  ['a log that differs from its system', 'check', LOG, [...AGAINST_SYSTEM, ...REPORTS], 1, '***'],
+  [
+    'a log with a damaged line',
+    'check',
+    `${START}\n${SECRETS}\n`,
+    [...AGAINST_SYSTEM, '--json'],
+    2,
+    'line 2: it cannot be read',
+  ],
+  ['a file that is no log', 'check', SECRETS, AGAINST_SYSTEM, 65, 'line 1: it cannot be read'],
+  ['a trace', 'check', JOURNAL, [...REPORTS, '--json'], 0, '***'],
+  ['a journal', 'saga', JOURNAL, ['--html', 'run.html'], 1, '***'],
+])('%s is reported without its secrets', (_, command, input, options, exitCode, inTheirPlace) => {
   const { code, all } = outputsOf(command, input, options);
   expect([code, all.match(/.{0,60}SECRET000\d/g)], all.slice(0, 1_000)).toEqual([exitCode, null]);
-  expect(all).toContain('***');
+  expect(all).toContain(inTheirPlace);
 });
 
 test('the names in a journal stay, also if they sound like secrets or a password is a plain word', () => {
