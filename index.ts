@@ -1,4 +1,4 @@
-/** The public interface of the package: what the commands do (docs/library.md), and the parts of the model and the simulator. */
+/** The public interface of the package: what the commands do (docs/reference/library.md), and the parts of the model and the simulator. */
 
 export {
   type CreateTarget as CreateSink,

@@ -1,4 +1,4 @@
-/** The reference's charts as pictures, for docs/machines.md. The page says which arrows are left out. */
+/** The reference's charts as pictures, for docs/explanation/drafts.md. The page says which arrows are left out. */
 import { instance } from '@viz-js/viz';
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import { referenceChild } from '../model/composite/child.ts';

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the examples of docs/library.md in an empty project with the packed package: under vitest, under node:test, and
+# Runs the examples of docs/reference/library.md in an empty project with the packed package: under vitest, under node:test, and
 # through the type checker. An example whose first line is `// FILE` is a part of that file.
 # Usage: scripts/try-package.sh PACKED.tgz
 set -euo pipefail
@@ -20,7 +20,7 @@ finality init typescript >/dev/null
 finality init saga typescript >/dev/null
 awk '/^```/ { first = ($0 == "```ts"); file = ""; next }
   first { first = 0; if ($0 ~ /^\/\/ [a-z.]+\.ts$/) file = $2 }
-  file { print >> file }' node_modules/composite-finality/docs/library.md
+  file { print >> file }' node_modules/composite-finality/docs/reference/library.md
 before=$(ls -A)
 
 export TMPDIR=$work/tmp NO_COLOR=1

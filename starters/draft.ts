@@ -34,5 +34,5 @@ export default defineDraft({
     //   }),
   },
 
-  /** A draft may also have `timers`, `folds`, `roles` and `properties`: see docs/authors.md. */
+  /** A draft may also have `timers`, `folds`, `roles` and `properties`: see docs/guides/authors.md. */
 });

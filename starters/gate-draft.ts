@@ -1,5 +1,5 @@
 /**
- * A draft of the delegation gate: the one that it starts from, and what you change (docs/gate.md).
+ * A draft of the delegation gate: the one that it starts from, and what you change (docs/explanation/delegation.md).
  *
  *   finality draft show ./my-draft.ts
  *   finality compare gate-reference ./my-draft.ts

@@ -6,36 +6,60 @@ import { folder } from './bin/folder.ts';
 import { byLevel } from './level.ts';
 import { blocksOf, missingFrom, runBlocks, runPage } from './page-commands.ts';
 import { sampleOf } from './search.ts';
+import { TUTORIALS } from './tutorials.ts';
 
 /** Pages and first lines of blocks that are not run here, and why. */
 const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])[] = [
   ['README.md', 'npm ci', 'installs everything anew; .ci/run does it, with the package in an empty folder'],
-  ['docs/tutorials/README.md', 'npm ci', 'installs everything anew; scripts/try-package.sh tries the built command'],
+  ['docs/guides/README.md', 'npm ci', 'installs everything anew; scripts/try-package.sh tries the built command'],
   ['CONTRIBUTING.md', 'npm ci', 'installs everything anew; .ci/run does it'],
-  ['docs/your-own-protocol.md', '', 'test/your-own-protocol.full.test.ts runs it, and compares all that it prints'],
-  ['docs/campaigns.md', '', 'needs a PostgreSQL server and several machines; test/runs/queue has a server of its own'],
-  ['docs/ci.md', '', 'needs a repository with a sink; test/bin/commands/gate.slow.test.ts takes the same steps'],
-  ['docs/engines.md', '', 'needs the servers of the engines; test/conformance/saga/engines.full.test.ts starts them'],
   [
-    'docs/sidecar.md',
+    'docs/guides/your-own-protocol.md',
+    '',
+    'test/your-own-protocol.full.test.ts runs it, and compares all that it prints',
+  ],
+  [
+    'docs/guides/ci.md',
+    '',
+    'needs a repository with a sink, and PostgreSQL; test/bin/commands/gate.slow.test.ts and test/runs/queue have them',
+  ],
+  [
+    'docs/guides/engines.md',
+    '',
+    'needs the servers of the engines; test/conformance/saga/engines.full.test.ts starts them',
+  ],
+  [
+    'docs/reference/sidecar.md',
     '',
     'needs hooks and a decision log, and runs until it is stopped; test/kit/sidecar.slow.test.ts has both',
   ],
-  ['docs/operating.md', '', 'needs the package and free ports; test/kit/operating.slow.test.ts runs it with both'],
-  ['docs/systems.md', 'finality doctor', 'needs a system; test/conformance/system has files for ours'],
-  ['docs/a2a.md', 'npm pkg', 'installs packages, which are there already'],
-  ['docs/a2a-agents.md', 'finality doctor', 'needs an agent; docs/a2a.md runs the same commands with one of ours'],
-  ['docs/delegator-contract.md', 'npm install', 'needs a delegator; docs/a2a.md runs the same command with ours'],
+  [
+    'docs/guides/operating.md',
+    '',
+    'needs the package and free ports; test/kit/operating.slow.test.ts runs it with both',
+  ],
+  ['docs/guides/systems.md', 'finality doctor', 'needs a system; test/conformance/system has files for ours'],
+  ['docs/guides/a2a.md', 'npm pkg', 'installs packages, which are there already'],
+  ['docs/guides/a2a.md', 'finality doctor', 'needs an agent; the page also runs the same commands with one of ours'],
+  [
+    'docs/delegator-contract.md',
+    'npm install',
+    'needs a delegator; docs/guides/a2a.md runs the same command with ours',
+  ],
   ['docs/generated/findings.md', '', '.ci/full searches all findings anew'],
-  ['docs/authors.md', 'finality export promela', 'needs Spin and a C compiler; test/sims/model-checker has them'],
+  [
+    'docs/guides/authors.md',
+    'finality export promela',
+    'needs Spin and a C compiler; test/sims/model-checker has them',
+  ],
 ];
 const isLeftOut = (page: string) => (commands: string) =>
   NOT_RUN.some(([of, start]) => of === page && commands.startsWith(start));
 
 /** These run on every change, since their commands take seconds. */
-const SHORT = ['docs/traces.md', 'docs/recovery.md'];
+const SHORT = ['docs/guides/traces.md', 'docs/guides/recovery.md'];
 /** `.ci/full` also runs these, and a sample of the other pages. */
-const isFirstRead = (page: string) => page === 'README.md' || page.startsWith('docs/tutorials/');
+const isFirstRead = (page: string) => page === 'README.md' || TUTORIALS.includes(page);
 
 const docs = readdirSync(new URL('../docs', import.meta.url), { recursive: true, encoding: 'utf8' });
 const pages = [
@@ -83,8 +107,7 @@ describe('examples in a help text', () => {
 });
 
 describe('a tutorial', () => {
-  const tutorials = pages.filter((page) => /^docs\/tutorials\/(?!README)/.test(page));
-  it.each(tutorials)('%s shows a failure, its repair, FIXED and the gate, in that order', (page) => {
+  it.each(TUTORIALS)('%s shows a failure, its repair, FIXED and the gate, in that order', (page) => {
     const shown = blocksOf(page).map(({ info, text }) => `${info}\n${text}`);
     expect(shown.join('\n')).toMatch(/^FAIL .*^diff .*FIXED.*^finality gate /ms);
     expect(commandsOf(page).filter(isLeftOut(page))).toEqual([]);

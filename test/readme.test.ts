@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { PURPOSE, WHICH_COMMAND } from '../bin/options/command-list.ts';
 import { TraceCheck } from '../sims/trace-checker/trace-check.ts';
 import { SOURCE_FOLDERS } from './arrows.ts';
+import { TUTORIALS } from './tutorials.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
@@ -57,19 +58,21 @@ describe('the README', () => {
     const [, findings = ''] = /(\d+) findings/.exec(section) ?? [];
     const measured = section.match(/\d+ of \d+|\d+[,.]\d+/g) ?? [];
     expect(measured.length).toBeGreaterThan(0);
-    expect(measured.filter((figure) => !read('docs/figures.md').includes(figure))).toEqual([]);
+    expect(measured.filter((figure) => !read('docs/explanation/figures.md').includes(figure))).toEqual([]);
     expect(read('docs/generated/findings.md')).toContain(`${findings} of ${findings} findings are confirmed`);
   });
 
   it('links every tutorial', () => {
-    const tutorials = pages.filter((page) => dirname(page) === 'docs/tutorials');
+    const tutorials = ['docs/guides/README.md', ...TUTORIALS];
     expect(tutorials.filter((page) => !readme.includes(`](${page}`))).toEqual([]);
   });
 });
 
 describe('the indexes', () => {
   it('docs/README.md links every page of docs/', () => {
-    const own = pages.filter((page) => /^docs(\/tutorials)?$/.test(dirname(page)) && page !== 'docs/README.md');
+    const own = pages.filter(
+      (page) => /^docs(\/(guides|reference|explanation))?$/.test(dirname(page)) && page !== 'docs/README.md',
+    );
     expect(own.filter((page) => !read('docs/README.md').includes(`](${relative('docs', page)}`))).toEqual([]);
   });
 
@@ -116,12 +119,12 @@ describe('every page', () => {
   });
 });
 
-describe('docs/formats.md', () => {
+describe('docs/reference/formats.md', () => {
   it('shows a minimal trace that breaks what it says', () => {
-    const [trace = ''] = blocks(read('docs/formats.md'), 'json');
+    const [trace = ''] = blocks(read('docs/reference/formats.md'), 'json');
     const check = new TraceCheck();
     expect(check.write(Buffer.from(trace)).ok).toBe(true);
-    const result = check.end('docs/formats.md');
+    const result = check.end('docs/reference/formats.md');
     if (!result.ok) throw new Error(JSON.stringify(result.problems));
     const violated = result.value.composites.flatMap((each) => each.violations.map((violation) => violation.property));
     expect(violated).toEqual(['I2', 'I2w', 'NO-TIMEOUT-RELEASE']);

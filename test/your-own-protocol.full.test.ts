@@ -1,10 +1,10 @@
-/** docs/your-own-protocol.md does what it says, step by step. */
+/** docs/guides/your-own-protocol.md does what it says, step by step. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runPage } from './page-commands.ts';
 
-describe('docs/your-own-protocol.md', () => {
-  const { ran, files } = runPage('docs/your-own-protocol.md');
+describe('docs/guides/your-own-protocol.md', () => {
+  const { ran, files } = runPage('docs/guides/your-own-protocol.md');
 
   it.each(ran)('$commands: prints what the page shows', ({ code, output, shown }) => {
     expect(code, output).toBe(0);

@@ -57,7 +57,7 @@ export function compareCommand(): Command {
       `
 Both drafts are model-checked in several settings, each with one kind of fault. A counterexample is a shortest one, and is
 shown beside what the other draft does with it. CLOSE and TB need a clock, so 4,000 seeded runs of each draft judge them.
-\`finality draft init my-draft.ts --extends reference\` writes a draft to edit; docs/authors.md has an example.
+\`finality draft init my-draft.ts --extends reference\` writes a draft to edit; docs/guides/authors.md has an example.
 Unless --max-states is lowered, it also says which proofs of A are lost in B; \`finality prove\` makes that an exit code.
 Two systems of your own are verified whole, each under its own faults. A property that B lacks is not judged.
 

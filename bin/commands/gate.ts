@@ -67,7 +67,7 @@ The answer is no if
   - an entry of the baseline has expired, or its check holds again.
 
 Only a run of a changed build takes a failure back; a repeat does not. If your CI system is not recognized, give each
-pipeline a FINALITY_JOB of its own. docs/ci.md has complete examples.
+pipeline a FINALITY_JOB of its own. docs/guides/ci.md has complete examples.
 
 Exit codes: 0 yes; 1 no; 2 no, because something is missing; 64 usage; 65 unreadable.
 

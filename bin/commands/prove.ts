@@ -30,7 +30,7 @@ export function proveCommand(): Command {
       `
 It finds an invariant of the draft's machines, a second checker confirms it, and the simulator tries to refute it. A property
 is proved; or violated, with a counterexample; or not proved, with the view that stands in the way. Properties that count
-children or need a clock are left to \`finality verify\`. docs/proof.md says why a proof is sound, and what it trusts.
+children or need a clock are left to \`finality verify\`. docs/explanation/proof.md says why a proof is sound, and what it trusts.
 
 Without --allow and --log-access, a property has to be proved three times: under all faults together, under the usual ones
 with a second coordinator, and under the usual ones with split accesses to the log.

@@ -2,15 +2,15 @@
 
 const ROLES_HELP = `
 Roles, and their pages in the package's folder docs:
-  effects      an unmodified script, REST service or MCP server, described in a short file   effects.md
-  party        a program in any language, against a role of your own XState system           parties.md
-  sink         a participant of two-phase commit, behind a JSON-RPC adapter                  vendors.md
+  effects      an unmodified script, REST service or MCP server, described in a short file   guides/effects.md
+  party        a program in any language, against a role of your own XState system           guides/parties.md
+  sink         a participant of two-phase commit, behind a JSON-RPC adapter                  guides/vendor.md
   hooks        a sink that is four functions or an existing API behind the sink kit          hooks.md
   saga         a saga orchestrator or workflow engine, behind an adapter                     orchestrator-contract.md
   coordinator  a coordinator of two-phase commit, behind an adapter                          coordinator-contract.md
-  system       a coordinator, sinks and a log that run together, named in a file             systems.md
-  log          Redis, PostgreSQL, etcd, MySQL, NATS or SQLite as a decision log, by its URL  logs.md
-  agent        an A2A agent, by its URL                                                      a2a-agents.md
+  system       a coordinator, sinks and a log that run together, named in a file             guides/systems.md
+  log          Redis, PostgreSQL, etcd, MySQL, NATS or SQLite as a decision log, by its URL  guides/logs.md
+  agent        an A2A agent, by its URL                                                      guides/a2a.md
   delegator    a program that hands tasks to A2A agents, behind an adapter                   delegator-contract.md
 
 Exit codes: 0 every clause that applies is kept; 1 one is broken; 2 something was not judged; 3 the target or its adapter could
@@ -49,7 +49,7 @@ REST service that takes POST /payments and charges at a bank, which the harness 
       "pay": { "do": { "call": "POST /payments", "body": { "order": "{order}", "amount": 900 } } },
       "charge": { "at": "bank", "do": "POST /charges" } } }
 
-docs/effects.md explains it, and has files for a script, an MCP server and a Temporal workflow. \`finality learn\` drafts the
+docs/guides/effects.md explains it, and has files for a script, an MCP server and a Temporal workflow. \`finality learn\` drafts the
 file of a script, and that of a server from a HAR file, an OpenAPI document or your own test.
 
 Exit codes: 0 passed; 1 a fault did harm; 2 something was not judged; 3 the program could not be used; 64 usage; 65 a bad file.
@@ -61,7 +61,7 @@ Examples:
 const PARTY_HELP = `
 The target implements one role of a system that is written with defineSystem. The harness is every other party, the network and
 the clock. It takes the program through each two successive steps of that role, and then through --runs seeded longer paths
-(default: 20). At each event it compares messages, timers, promises and state with the model's. See docs/parties.md, and
+(default: 20). At each event it compares messages, timers, promises and state with the model's. See docs/guides/parties.md, and
 docs/party-contract.md for the wire.
 
 Exit codes: 0 it follows its model; 1 a reaction differs, or is missing; 2 something was not judged; 3 the program could not be

@@ -46,7 +46,10 @@ export function testCommand(): Command {
         .choices(['must', 'should', 'may'])
         .default(DEFAULTS.level),
     )
-    .option('--power-loss', 'a kill also loses what was not synced in the data folder (Linux; docs/power-loss.md)')
+    .option(
+      '--power-loss',
+      'a kill also loses what was not synced in the data folder (Linux; docs/guides/power-loss.md)',
+    )
     .option('--timeout <s>', 'end after so many seconds; cases that are not done by then count as not judged')
     .option('--jobs <n>', 'cases that run at the same time, if the target can be started several times', DEFAULTS.jobs)
     .option(
@@ -54,7 +57,7 @@ export function testCommand(): Command {
       'how long to wait for an answer, in real time; ten times its callTimeoutMs if that is longer',
       DEFAULTS.callTimeout,
     )
-    .optionsGroup('The search over generated schedules, after the cases (docs/search.md):')
+    .optionsGroup('The search over generated schedules, after the cases (docs/reference/search.md):')
     .option('--runs <n>', "number of schedules; 0 for no search (default: the role's own, and 0 with --case)")
     .option(
       '--depth <n>',
@@ -73,7 +76,7 @@ export function testCommand(): Command {
     .option('--as <role>', 'the role of that system which the target implements')
     .option('--max-states <n>', `a larger model is tested on seeded runs (default: ${DEFAULT_MAX_STATES})`)
     .optionsGroup('For effects:')
-    .option('--real-time', "leave the program's clock alone, so that every wait takes real time (docs/clock.md)")
+    .option('--real-time', "leave the program's clock alone, so that every wait takes real time (docs/guides/clock.md)")
     .option('--only <faults>', 'try only these faults, with commas between, such as repeat,kill-after')
     .option('--all', 'try every pair of faults, without pruning')
     .option('--contain', 'run the program in a network namespace (default: where the machine allows it)')

@@ -151,7 +151,7 @@ export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): vo
     const isThere = spec[member].length > 0;
     problem(isThere && spec.version === 1, [member], `Version 1 has no "${member}".`, 'Write "version": 2.');
     const isUsed = actions.length > 0 || (isOfHooks && member === 'always');
-    problem(isThere && !isUsed, [member], `"${member}" needs "actions".`, 'See docs/applications.md.');
+    problem(isThere && !isUsed, [member], `"${member}" needs "actions".`, 'See docs/guides/applications.md.');
   }
   checkStores(spec, problem);
   if (actions.length === 0) return;

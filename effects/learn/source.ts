@@ -28,7 +28,11 @@ export function recordingIn(bytes: Uint8Array, host: string | undefined): Parsed
     const entries = pointedAt(value, '/log/entries');
     if (Array.isArray(entries)) return harRecording(entries, host);
     if (isObject(value) && (value.openapi ?? value.swagger) !== undefined) return openApiRecording(value);
-    return refused('', `This is no ${NAME}: it has neither "log" with "entries", nor "openapi".`, 'See docs/learn.md.');
+    return refused(
+      '',
+      `This is no ${NAME}: it has neither "log" with "entries", nor "openapi".`,
+      'See docs/guides/learn.md.',
+    );
   };
   const text = textOf(bytes, LIMITS.failureBytes);
   const value = text.ok ? (jsonIn(text.value) ?? leniently(text.value)) : undefined;

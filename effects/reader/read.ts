@@ -102,7 +102,7 @@ function checkSubject(spec: Spec, problem: Problem): void {
     ...spec.always,
     ...spec.actions.filter(({ atMost }) => atMost !== undefined),
   ];
-  problem(counted.length === 0, ['effects'], 'There is no effect to count.', 'Name one; see docs/effects.md.');
+  problem(counted.length === 0, ['effects'], 'There is no effect to count.', 'Name one; see docs/guides/effects.md.');
   problem(
     spec.clock !== undefined && spec.version === 1,
     ['clock'],

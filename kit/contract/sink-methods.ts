@@ -1,6 +1,6 @@
 /**
  * What a sink is asked and what it answers, as zod schemas. `harness/contract/` has what every role may call. The tables
- * of states and codes are in `docs/vendors.md`.
+ * of states and codes are in `docs/adapter.md`.
  */
 
 import * as z from 'zod';

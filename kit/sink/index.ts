@@ -1,4 +1,4 @@
-/** `composite-finality/sink`: a whole sink from four functions. docs/sidecar.md is its manual. */
+/** `composite-finality/sink`: a whole sink from four functions. docs/reference/sidecar.md is its manual. */
 import { idSchema } from '../../model/composite/handle-format.ts';
 import type { SinkParams } from '../contract/sink-methods.ts';
 import { notNow } from './answers.ts';

@@ -1,5 +1,5 @@
 /**
- * What a crash does to the machine of a head or a child. docs/drafts.md ("What a crash does") has the whole rule, which all
+ * What a crash does to the machine of a head or a child. docs/explanation/drafts.md ("What a crash does") has the whole rule, which all
  * engines follow. A party that is down has no timers and no access to the log, so its reaction to CRASH cannot start any.
  */
 import type { ClosedMachine } from '../machine/closed-machine.ts';

@@ -67,6 +67,6 @@ export function openProblems(definition: object): readonly InputProblem[] {
   return (schema.safeParse(definition).error?.issues ?? []).map((issue) => ({
     pointer: pointerOf(issue.path),
     reason: (issue.code === 'invalid_key' ? issue.issues[0]?.message : undefined) ?? issue.message,
-    remedy: REMEDIES[String(issue.path[0])] ?? 'see docs/authors.md',
+    remedy: REMEDIES[String(issue.path[0])] ?? 'see docs/guides/authors.md',
   }));
 }

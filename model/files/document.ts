@@ -108,7 +108,7 @@ function fromYaml<T>(bytes: Uint8Array, { read, name, namesLines }: DocumentKind
     return refused(
       '',
       `The text is neither a JSON object nor a YAML mapping: this is no ${name}.`,
-      'docs/formats.md lists the formats.',
+      'docs/reference/formats.md lists the formats.',
     );
   const lineOf: LineOf = (pointer) => lineIn(lines, pointer);
   const inner = withoutSchemaMember(value);

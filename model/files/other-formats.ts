@@ -10,7 +10,7 @@ export const HEAD_BYTES = 64 * 1024;
 /** A member name in JSON or YAML. */
 const key = (names: string): RegExp => new RegExp(`(?:^|[\\s{,"'])(?:${names})["']? {0,8}:`);
 
-const AS_TRACE = 'as lines of a trace (docs/traces.md), and run finality check on them';
+const AS_TRACE = 'as lines of a trace (docs/guides/traces.md), and run finality check on them';
 const AS_WORKFLOW =
   'Write its steps and their compensations as a workflow document (examples/workflows/), and run finality lint and finality sim on that.';
 const SPANS = `Write each call and its answer ${AS_TRACE}.`;
@@ -28,12 +28,12 @@ const FORMATS: readonly Format[] = [
   ['gzip data', [/^\p{Cc}\uFFFD\p{Cc}/u], 'Unpack it first.'],
   ['a tar archive', [/^[\s\S]{200,257}ustar/], UNPACK],
   ['an SQLite database', [/^SQLite format 3/], `Export its entries ${AS_TRACE}.`],
-  ['a PDF document', [/^%PDF-/], 'Give a JSON file; docs/formats.md lists the formats.'],
+  ['a PDF document', [/^%PDF-/], 'Give a JSON file; docs/reference/formats.md lists the formats.'],
   ['a Git LFS pointer', [/^version https:\/\/git-lfs/], 'Run git lfs pull.'],
   ['a BPMN process model', [/^\s*</, /omg\.org\/spec\/BPMN|<bpmn2?:/], AS_WORKFLOW],
   ['an HTML page', [/^\s*<(?:!doctype html|html)/i], 'Download the raw file, not the page that shows it.'],
   ['a JUnit report', [/^\s*</, /<testsuites?\b/], 'Give the record of the run, from .finality/runs or --events.'],
-  ['XML', [/^\s*<[?!a-z]/i], 'Write it as JSON; docs/formats.md lists the formats.'],
+  ['XML', [/^\s*<[?!a-z]/i], 'Write it as JSON; docs/reference/formats.md lists the formats.'],
   ['an OpenTelemetry (OTLP) export', [key('resource_?(?:[Ss]pans|[Ll]ogs|[Mm]etrics)|scopeSpans')], SPANS],
   ['a Jaeger trace', [key('traceID'), key('spanID|spans')], SPANS],
   ['a Zipkin trace', [key('traceId'), key('localEndpoint')], SPANS],
@@ -48,7 +48,7 @@ const FORMATS: readonly Format[] = [
   [
     'the history of a Temporal or Cadence workflow',
     [key('eventId'), key('[a-z][A-Za-z]{1,60}EventAttributes')],
-    `To test the worker as it is, give it to finality test effects as "worker" (docs/effects.md); finality learn -- COMMAND drafts such a file. To judge this one run: ${HISTORY}`,
+    `To test the worker as it is, give it to finality test effects as "worker" (docs/guides/effects.md); finality learn -- COMMAND drafts such a file. To judge this one run: ${HISTORY}`,
   ],
   ['the history of an AWS Step Functions execution', [key('previousEventId|[a-z][A-Za-z]{1,60}EventDetails')], HISTORY],
   ['the history of a Durable Functions orchestration', [key('EventType'), /ExecutionStarted|TaskScheduled/], HISTORY],
@@ -57,8 +57,12 @@ const FORMATS: readonly Format[] = [
   ['a Conductor workflow', [key('taskReferenceName')], AS_WORKFLOW],
   ['a Serverless Workflow definition', [key('specVersion|dsl'), key('states|do')], AS_WORKFLOW],
   ['an Argo workflow', [/argoproj\.io\//, key('kind')], AS_WORKFLOW],
-  ['a Kubernetes manifest', [key('apiVersion'), key('kind')], 'Give a document of this harness (docs/formats.md).'],
-  ['a GitHub Actions workflow', [key('jobs'), key('runs-on')], 'docs/ci.md shows how to run the harness in it.'],
+  [
+    'a Kubernetes manifest',
+    [key('apiVersion'), key('kind')],
+    'Give a document of this harness (docs/reference/formats.md).',
+  ],
+  ['a GitHub Actions workflow', [key('jobs'), key('runs-on')], 'docs/guides/ci.md shows how to run the harness in it.'],
   ['an OpenAPI description', [key('openapi|swagger'), key('info|paths|components|definitions')], LEARN],
   [
     'a Compose file',

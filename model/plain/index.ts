@@ -1,6 +1,6 @@
 /**
  * `composite-finality/machines`: the reference's machines as plain XState machines, without the branches of other readings
- * and of mutations. They emit their outputs (docs/machines.md).
+ * and of mutations. They emit their outputs (docs/explanation/drafts.md).
  */
 
 import {

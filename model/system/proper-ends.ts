@@ -1,4 +1,4 @@
-/** Whether a party still waits in a state in which nothing more happens. docs/own-systems.md states these rules under "Deadlocks". */
+/** Whether a party still waits in a state in which nothing more happens. docs/reference/own-systems.md states these rules under "Deadlocks". */
 import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { nearestText } from '../nearest-name.ts';
 import { type Chart, RESTART, transitionsOf } from './chart.ts';

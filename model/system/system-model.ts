@@ -103,7 +103,7 @@ export const definitionSchema = members({
 export const isSystem = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && 'roles' in value && !('extends' in value);
 
-const REMEDY = 'see docs/own-systems.md';
+const REMEDY = 'see docs/reference/own-systems.md';
 
 export function readSystem(value: unknown): Parsed<SystemDefinition> {
   const read = definitionSchema.safeParse(value);

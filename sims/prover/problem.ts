@@ -1,4 +1,4 @@
-/** What a proof is asked for, and what it consists of. docs/proof.md gives the argument for soundness. */
+/** What a proof is asked for, and what it consists of. docs/explanation/proof.md gives the argument for soundness. */
 import type { Group } from '../../model/outputs.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Assembly } from '../model-checker/assembly.ts';

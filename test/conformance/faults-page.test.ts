@@ -55,7 +55,7 @@ test('docs/generated/faults.md has the recorded results', async () => {
 
 ## Model-written programs that may pass
 
-[figures.md](../figures.md) has the blind trials. The tests catch every fault in \`test/corpus/\` again,
+[figures.md](../explanation/figures.md) has the blind trials. The tests catch every fault in \`test/corpus/\` again,
 except these ${ofPrograms.length}:
 
 ${withReasons(ofPrograms)}

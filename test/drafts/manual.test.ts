@@ -6,7 +6,9 @@ const read = (path: string): string => readFileSync(new URL(`../../${path}`, imp
 
 test('the page shows each example as its file has it', () => {
   const shown = [
-    ...read('docs/authors.md').matchAll(/\(\.\.\/(examples\/drafts\/[\w-]+\.ts)\)[^\n`]*:\n\n```ts\n(import .*?)```/gs),
+    ...read('docs/guides/authors.md').matchAll(
+      /\(\.\.\/\.\.\/(examples\/drafts\/[\w-]+\.ts)\)[^\n`]*:\n\n```ts\n(import .*?)```/gs,
+    ),
   ];
   expect(shown.length).toBeGreaterThanOrEqual(6);
   for (const [, file = '', code = ''] of shown) expect(read(file), file).toContain(code);

@@ -77,7 +77,7 @@ it('server-filesystem loses one of two edits that it has acknowledged', async ()
 
 it('a service behind express-idempotency charges twice', async () => {
   const { result, text } = await example('pay', {}, only('overlap', 'repeat', 'restart', 'reply-lost'));
-  const shown = blocksOf('docs/effects.md').find(({ info }) => info === 'text')?.text ?? '';
+  const shown = blocksOf('docs/guides/effects.md').find(({ info }) => info === 'text')?.text ?? '';
   expect(shown).toContain('FAIL');
   expect(text).toContain(shown.slice(shown.indexOf('FAIL')));
   expect(failedIn(result)).toEqual(['SAGA-DOUBLE.charge']);

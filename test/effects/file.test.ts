@@ -12,7 +12,7 @@ const problemsIn = (text: string) => {
   return read.ok ? [] : read.problems;
 };
 
-const page = readFileSync(new URL('../../docs/effects.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../docs/guides/effects.md', import.meta.url), 'utf8');
 const shown = [...page.matchAll(/```json\n([^`]*)```/g)].map(([, text = '']) => text);
 
 it('the files of the page and of the examples are valid', () => {

@@ -16,7 +16,7 @@ const problemsIn = (text: string) => {
 const GOLDEN = textOf('test/golden/effects-version-2.yaml');
 
 it('the golden file and the files of the page are valid', () => {
-  const shown = [...textOf('docs/applications.md').matchAll(/```yaml\n(format:[^`]*)```/g)].map(
+  const shown = [...textOf('docs/guides/applications.md').matchAll(/```yaml\n(format:[^`]*)```/g)].map(
     ([, text = '']) => text,
   );
   expect(shown.length).toBeGreaterThan(0);

@@ -1,4 +1,4 @@
-/** The presets for PayPal and Adyen answer as docs/providers.md says. */
+/** The presets for PayPal and Adyen answer as docs/reference/providers.md says. */
 import { describe, expect, it } from 'vitest';
 import type { News } from '../../effects/provider/ledger.ts';
 import { isLiveHost, PRESETS } from '../../effects/provider/presets/index.ts';

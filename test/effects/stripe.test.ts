@@ -1,4 +1,4 @@
-/** The Stripe preset answers as docs/providers.md says. */
+/** The Stripe preset answers as docs/reference/providers.md says. */
 import { describe, expect, it } from 'vitest';
 import { STRIPE } from '../../effects/provider/presets/stripe.ts';
 import { mock } from './mock.ts';

@@ -98,7 +98,7 @@ describe('a protocol design breaks the claims that it cannot keep, and no other'
   });
 
   test('the page for authors has every claim with its sentence, and shows the first design as it is', () => {
-    const page = readFileSync(join(FOLDER, '../../docs/authors.md'), 'utf8');
+    const page = readFileSync(join(FOLDER, '../../docs/guides/authors.md'), 'utf8');
     for (const name of CLAIM_NAMES) expect(page).toContain(`| \`${name}\` | ${CLAIMS[name]} |`);
     const design = readFileSync(join(FOLDER, 'two-phase-commit.ts'), 'utf8');
     const shown = design.slice(design.indexOf('export default defineDraft({')).trim();

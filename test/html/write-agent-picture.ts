@@ -1,4 +1,4 @@
-/** `npm run pages:agent` writes the picture of docs/a2a.md: what a killed agent on the official SDK leaves behind. */
+/** `npm run pages:agent` writes the picture of docs/guides/a2a.md: what a killed agent on the official SDK leaves behind. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ try {
   const opened = await browser.open(pathToFileURL(page).href, { width: 1180, height: 790 });
   if ((await opened.page.getByText('answers: canceled').count()) === 0)
     throw new Error('the task had ended before the kill');
-  await savePicture(opened, fileURLToPath(new URL('../../docs/a2a-sdk-agent.png', import.meta.url)));
+  await savePicture(opened, fileURLToPath(new URL('../../docs/pictures/a2a-sdk-agent.png', import.meta.url)));
 } finally {
   await browser.close();
   rmSync(folder, { recursive: true, force: true });

@@ -1,5 +1,5 @@
 /**
- * `npm run pages:engines` writes the pictures of docs/engines.md: for DBOS and Restate the report of a saga that is killed after
+ * `npm run pages:engines` writes the pictures of docs/guides/engines.md: for DBOS and Restate the report of a saga that is killed after
  * its payment, as one writes it at first and as written right.
  */
 import { spawnSync } from 'node:child_process';
@@ -33,7 +33,7 @@ try {
         });
         if (status !== code) throw new Error(`the run exits with ${status}, not with ${code}: ${stderr}`);
         const opened = await browser.open(pathToFileURL(page).href, { width: 1180, height });
-        await savePicture(opened, join(root, 'docs', `${name}.png`));
+        await savePicture(opened, join(root, 'docs', 'pictures', `${name}.png`));
       }
     } finally {
       await stop();

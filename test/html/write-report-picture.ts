@@ -1,4 +1,4 @@
-/** `npm run pages:picture` writes `docs/report.png`: the page of the run that the README begins with, as one first sees it. */
+/** `npm run pages:picture` writes `docs/pictures/report.png`: the page of the run that the README begins with, as one first sees it. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,7 +20,7 @@ try {
   });
   if (status !== 1) throw new Error(`the run exits with ${status}, not with 1 for a violation: ${stderr}`);
   const opened = await browser.open(pathToFileURL(page).href, { width: 1180, height: 1060 });
-  await savePicture(opened, join(root, 'docs', 'report.png'));
+  await savePicture(opened, join(root, 'docs', 'pictures', 'report.png'));
 } finally {
   await browser.close();
   rmSync(folder, { recursive: true, force: true });

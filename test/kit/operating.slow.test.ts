@@ -1,4 +1,4 @@
-/** docs/operating.md as a reader runs it, on free ports. */
+/** docs/guides/operating.md as a reader runs it, on free ports. */
 import { expect, test } from 'vitest';
 import { freePort } from '../../io/free-port.ts';
 import { blocksOf, runBlocks } from '../page-commands.ts';
@@ -27,7 +27,7 @@ test('the page leads from keys to a committed, an aborted and a compensated act'
     ),
     installed('dist/bin/log-server.js', 'examples/coordinator/log-server.ts'),
     installed('dist/bin/coordinator.js', 'examples/coordinator/main.ts'),
-    ...blocksOf('docs/operating.md').map((each) => ({
+    ...blocksOf('docs/guides/operating.md').map((each) => ({
       ...each,
       text: each.text.replace(/847(\d)/g, (_, last) => String(ports[last])),
     })),

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { machinePictures } from '../../scripts/machine-pictures.ts';
 
-test('docs/machines.md shows the charts as they are (`npm run pages` draws them)', async () => {
+test('docs/explanation/drafts.md shows the charts as they are (`npm run pages` draws them)', async () => {
   const pictures = await machinePictures();
   expect(pictures).toHaveLength(5);
   for (const [path, picture] of pictures) {
     expect(readFileSync(`docs/${path}`, 'utf8'), path).toBe(picture);
-    expect(readFileSync('docs/machines.md', 'utf8')).toContain(`](${path})`);
+    expect(readFileSync('docs/explanation/drafts.md', 'utf8')).toContain(`](../${path})`);
   }
 });

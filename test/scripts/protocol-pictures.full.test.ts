@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { protocolPictures } from './protocol-pictures.ts';
 
-test('docs/how-it-works.md shows runs of the model as it is (`npm run pages:protocol` draws them)', async () => {
+test('docs/explanation/how-it-works.md shows runs of the model as it is (`npm run pages:protocol` draws them)', async () => {
   const pictures = protocolPictures();
   expect(pictures).toHaveLength(3);
   for (const [path, picture] of pictures) {
     await expect(picture).toMatchFileSnapshot(`../../docs/${path}`);
-    expect(readFileSync('docs/how-it-works.md', 'utf8')).toContain(`](${path})`);
+    expect(readFileSync('docs/explanation/how-it-works.md', 'utf8')).toContain(`](../${path})`);
   }
 });

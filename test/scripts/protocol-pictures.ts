@@ -1,4 +1,4 @@
-/** The sequence diagrams of docs/how-it-works.md. Each shows the shortest of some seeded runs in which its situation arises. */
+/** The sequence diagrams of docs/explanation/how-it-works.md. Each shows the shortest of some seeded runs in which its situation arises. */
 import fc from 'fast-check';
 import type { Observation } from '../../model/observation.ts';
 import { compositeSchedules } from '../../runs/fast-check/index.ts';

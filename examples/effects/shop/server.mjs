@@ -1,4 +1,4 @@
-// A shop's payment endpoint with a bug that charges a customer twice. docs/tutorials/application.md finds and repairs it.
+// A shop's payment endpoint with a bug that charges a customer twice. docs/guides/double-charge.md finds and repairs it.
 import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';

@@ -212,7 +212,7 @@ it.each([
 });
 
 it('replaces no wait and no reading of the time that its page does not name', () => {
-  const page = readFileSync(join(HERE, '../../../docs/clock.md'), 'utf8');
+  const page = readFileSync(join(HERE, '../../../docs/guides/clock.md'), 'utf8');
   const symbols = shell(`nm --dynamic --defined-only --format=just-symbols ${clock.environment.LD_PRELOAD}`);
   const isOtherForm = (name: string) => /^_|64$/.test(name);
   const isOnlyWatched = (name: string) =>

@@ -4,8 +4,8 @@ import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import { blocksOf } from '../../page-commands.ts';
 
-test('the program of docs/machines.md prints what the page shows', () => {
-  const [program, shown] = blocksOf('docs/machines.md');
+test('the program of docs/explanation/drafts.md prints what the page shows', () => {
+  const [program, shown] = blocksOf('docs/explanation/drafts.md');
   const { code } = transformSync(program?.text ?? '', { loader: 'ts' });
   const printed = execFileSync(process.execPath, ['--import', 'tsx', '--input-type=module'], {
     cwd: fileURLToPath(new URL('../../..', import.meta.url)),
