@@ -2,7 +2,10 @@
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
-/** Below the ports that systems hand out by themselves: another server could get one of those while the process starts. */
+/**
+ * Below the ports that systems hand out by themselves: another server could get one of those while the process starts. Two runs on one
+ * machine may still, rarely, choose the same port at the same moment. Hooks that check their secret then refuse the other run's calls.
+ */
 const PORTS = { from: 20_000, to: 32_000 } as const;
 const MAX_TRIES = 100;
 

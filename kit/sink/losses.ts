@@ -1,4 +1,10 @@
-/** A journal that may have lost records. Its silence about a child is then no answer: the child may have been paid. */
+/**
+ * A journal that may have lost records. Its silence about a child is then no answer: the child may have been paid.
+ *
+ * Such a journal is *suspect*. The sink then looks up before every post, and releases no reservation whose promise may be lost. An
+ * unknown child of a post-only sink, and an unknown compensation, get an indefinite error in place of REJECTED. So does the compensation
+ * of a payment from before the latest start, unless `lookUp` finds this very compensation.
+ */
 import { randomUUID } from 'node:crypto';
 import { alertAbout, type Reminders, raise } from './alerts.ts';
 import { notNow } from './answers.ts';

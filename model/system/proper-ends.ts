@@ -1,4 +1,4 @@
-/** Whether a party still waits in a state in which nothing more happens. docs/reference/own-systems.md states these rules under "Deadlocks". */
+/** Whether a party still waits in a state in which nothing more happens. */
 import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { nearestText } from '../nearest-name.ts';
 import { type Chart, RESTART, transitionsOf } from './chart.ts';
@@ -20,7 +20,13 @@ const isFinal = (node: AnyStateNode, active: readonly AnyStateNode[]): boolean =
   return children.some(({ type }) => type === 'final');
 };
 
-/** The rules for a role that does not list its ends. They go by the chart alone. */
+/**
+ * The rules for a role that does not list its ends. They go by the chart alone:
+ * - A party has finished in a state that no transition leaves, except on a fault or `RESTART`.
+ * - An idle server waits only if it lets a message wait, or if no party has finished.
+ * - A party whose machine never changes its state waits only if it lets a message wait.
+ * - In any other state, a party waits.
+ */
 class UsualEnds {
   private readonly chart: Chart;
   /** The events that never have to happen. */

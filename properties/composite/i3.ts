@@ -1,4 +1,7 @@
-/** I3: the order reservation < decision < post. */
+/**
+ * I3: the order reservation < decision < post. The time of the reservation is taken as that of the promise. If a trace lacks the
+ * reservation, and COMMIT lies between the read of EMPTY and the vote PREPARED, then I3 is not judged.
+ */
 import type { Observation } from '../../model/observation.ts';
 import { KNOWN_LOG_TYPES, type KnownLog, knownLog, mayHold } from '../evidence.ts';
 import { defineProperty, type Witness } from '../property.ts';

@@ -1,4 +1,7 @@
-/** NoSplit: the usual claim about Theorem 1. It also needs an honest coordinator and kept promises (AMB-05). */
+/**
+ * NoSplit: the usual claim about Theorem 1. It also needs an honest coordinator and kept promises (AMB-05). A child that has responded
+ * REJECTED counts as unable to post until it prepares, even if its handle is still usable.
+ */
 import { isByHand, mayHold } from '../evidence.ts';
 import { defineProperty } from '../property.ts';
 import { counted, EMPTY_TALLY, TALLY_TYPES, type Tally } from '../tally.ts';

@@ -1,6 +1,10 @@
 /**
  * T2: closure. It is judged at the end of a run, and only if the run went quiet; a run that was cut short is not
  * judged. A7 is assumed unless the draft says otherwise (AMB-07).
+ *
+ * A7 says that some party will write a decision. That is so if a child has promised, or if a coordinator is up. Under
+ * `restart_policy=wait`, a restarted coordinator does not decide, so it counts only if one of its writes has reached the log.
+ * T2 also fails if a promise stays open for ever after ABORT.
  */
 import { mayHold } from '../evidence.ts';
 import { defineProperty } from '../property.ts';

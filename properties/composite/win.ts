@@ -1,4 +1,7 @@
-/** WIN: before a coordinator sends a decision, the same incarnation has log evidence for it (AMB-13). */
+/**
+ * WIN: before a coordinator sends a decision, the same incarnation has log evidence for it (AMB-13). So a restarted coordinator of the
+ * model must read the log again before it resends a decision, whatever its journal says.
+ */
 import type { Decision } from '../../model/names.ts';
 import { type Accesses, accessesAfter, EVIDENCE_TYPES, evidenceOf, showsAccesses } from '../evidence.ts';
 import { defineProperty } from '../property.ts';

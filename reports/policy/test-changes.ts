@@ -1,4 +1,8 @@
-/** Compares two tests by their normal forms. Every difference counts, unless a row here knows it to be stronger. */
+/**
+ * Compares two tests by their normal forms. Every difference counts, unless a row here knows it to be stronger. A stricter condition
+ * cannot be told from a laxer one, so both count. So does a higher count of parties, because a majority that is wrong for two may be
+ * right for three.
+ */
 import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
 
 type Value = TestForm[string] | undefined;
