@@ -1,4 +1,5 @@
-/** `docs/generated/commands.md`, from the list of commands. */
+/** `docs/generated/commands.md`, from the list of commands and the help of each. */
+import type { Command } from 'commander';
 import { COMMANDS } from '../bin/options/command-list.ts';
 
 const EXIT_CODES = `| exit code | meaning |
@@ -16,9 +17,31 @@ const DRAFTS = `A draft is a version of the rules. It is named the same way ever
 ambiguity) or \`published\` (what is printed), then \`+switch=value\` or \`+M-nn\`, as in \`reference+decision_trust=relay\` or
 \`reference+M-17\`. Or it is a file: \`./my-draft.ts\`.`;
 
-export function commandsPage(): string {
-  const rows = Object.entries(COMMANDS).map(([name, { description }]) => `| \`${name}\` | ${description} |`);
+/** In a table, a bar would end the cell. */
+const cell = (text: string): string => text.replaceAll('|', '\\|');
+
+/** The section of a command, and those of its subcommands. `line` is what one types to run it. */
+function sectionsOf(command: Command, line: string): readonly string[] {
+  const help = command.createHelp();
+  const rows = command.options
+    .filter(({ hidden }) => !hidden)
+    .map((option) => `| \`${cell(option.flags)}\` | ${cell(help.optionDescription(option))} |`);
+  const table = ['| flag | meaning |', '| --- | --- |', ...rows].join('\n');
+  const own = [`### \`${line}\``, `\`${line} ${command.usage()}\``, ...(rows.length > 0 ? [table] : [])];
+  return [
+    ...own,
+    ...help
+      .visibleCommands(command)
+      .filter((each) => each.name() !== 'help')
+      .flatMap((each) => sectionsOf(each, `${line} ${each.name()}`)),
+  ];
+}
+
+export async function commandsPage(): Promise<string> {
+  const listed = Object.entries(COMMANDS);
+  const rows = listed.map(([name, { description }]) => `| [\`${name}\`](#finality-${name}) | ${description} |`);
   const table = ['| command | what it does |', '| --- | --- |', ...rows].join('\n');
-  const start = '`finality COMMAND --help` has the options of a command, with examples.';
-  return `${['# Commands and exit codes', start, table, '## Exit codes', EXIT_CODES, '## Names of drafts', DRAFTS].join('\n\n')}\n`;
+  const flags = await Promise.all(listed.map(async ([name, { load }]) => sectionsOf(await load(), `finality ${name}`)));
+  const start = ['# Commands, flags and exit codes', '`finality COMMAND --help` also has examples.', table];
+  return `${[...start, '## Exit codes', EXIT_CODES, '## Names of drafts', DRAFTS, '## Flags', ...flags.flat()].join('\n\n')}\n`;
 }

@@ -13,7 +13,7 @@ import { traceLinesPage } from './trace-lines-page.ts';
 const docs = (name: string) => new URL(`../docs/${name}`, import.meta.url);
 for (const [name, schema] of Object.entries(publishedSchemas()))
   writeFileSync(docs(name), `${JSON.stringify(schema, null, 2)}\n`);
-writeFileSync(docs('generated/commands.md'), commandsPage());
+writeFileSync(docs('generated/commands.md'), await commandsPage());
 writeFileSync(docs('generated/coverage.md'), coveragePage());
 writeFileSync(docs('generated/trace-lines.md'), traceLinesPage());
 writeFileSync(docs('generated/exploration.md'), explorationPage());
