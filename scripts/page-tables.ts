@@ -1,18 +1,16 @@
 /**
- * The tables of fields, flags, faults and methods inside written pages. A line such as `<!-- fields of docs/system.schema.json#/ -->` names
- * the source of the table below it, so each description stands once, where an editor or `--help` shows it too.
+ * The tables of fields, faults and methods inside written pages. A line such as `<!-- fields of docs/system.schema.json#/ -->` names
+ * the source of the table below it, so each description stands once, where an editor shows it too.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as z from 'zod';
-import { COMMANDS } from '../bin/options/command-list.ts';
 
 type Row = readonly [name: string, ...cells: string[]];
 
 const HEADS = {
   fields: ['Field', 'Meaning'],
-  flags: ['Flag', 'Meaning'],
   faults: ['Fault', 'What happens'],
   methods: ['Method', 'Required params', 'Meaning'],
 } as const;
@@ -24,7 +22,7 @@ interface JsonSchema {
   readonly properties?: Readonly<Record<string, JsonSchema>>;
 }
 
-const MARKED_TABLE = /^<!-- (fields|flags|faults|methods) of (.+) -->\n(?:\|.*\n)*/gm;
+const MARKED_TABLE = /^<!-- (fields|faults|methods) of (.+) -->\n(?:\|.*\n)*/gm;
 /** A member of an interface, with the comment before it if it has one. */
 const MEMBER = /^(?: +\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)?(?<indent> +)readonly (?<name>\w+)\??:/gm;
 
@@ -86,16 +84,6 @@ async function rowsOfSchema(file: string, pointer: string): Promise<readonly Row
   });
 }
 
-/** `line` is a command with its subcommand, if it has one. */
-async function rowsOfCommand(line: string): Promise<readonly Row[]> {
-  const [name = '', subcommand] = line.split(' ');
-  const top = await COMMANDS[name]?.load();
-  const command = subcommand === undefined ? top : top?.commands.find((each) => each.name() === subcommand);
-  const help = command?.createHelp();
-  const options = command?.options.filter(({ hidden }) => !hidden) ?? [];
-  return options.map((option) => [option.flags, help?.optionDescription(option) ?? '']);
-}
-
 /** A source may end in `only` or `without` and some names, so that fields which several objects share stand in one table. */
 function selected(rows: readonly Row[], [selection, ...names]: readonly string[]): readonly Row[] {
   const unknown = names.find((name) => !rows.some(([each]) => each === name));
@@ -104,7 +92,6 @@ function selected(rows: readonly Row[], [selection, ...names]: readonly string[]
 }
 
 async function rowsOf(kind: Kind, source: string): Promise<readonly Row[]> {
-  if (kind === 'flags') return rowsOfCommand(source);
   const [path = '', ...selection] = source.split(' ');
   const [file = '', place = ''] = path.split('#');
   const namesAnInterface = /^[A-Z][a-z]/.test(place);

@@ -11,7 +11,6 @@ import { TUTORIALS } from './tutorials.ts';
 /** Pages and first lines of blocks that are not run here, and why. */
 const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])[] = [
   ['README.md', 'npm ci', 'installs everything anew; .ci/run does it, with the package in an empty folder'],
-  ['docs/guides/README.md', 'npm ci', 'installs everything anew; scripts/try-package.sh tries the built command'],
   ['CONTRIBUTING.md', 'npm ci', 'installs everything anew; .ci/run does it'],
   [
     'docs/guides/your-own-protocol.md',
@@ -123,7 +122,8 @@ describe('a tutorial', () => {
 
 describe('the README', () => {
   it('shows a double charge that its command really prints', () => {
-    const [, , commands, printed] = blocksOf('README.md');
+    const blocks = blocksOf('README.md');
+    const [commands, printed] = blocks.slice(blocks.findIndex(({ text }) => text.includes('test effects')));
     const [install, command = ''] = commands?.text.split('\n') ?? [];
     const text = `${command.replace('npm run -s finality --', 'finality')}\n`;
     const { output = '' } = runBlocks([{ info: 'sh', text, follows: false }]).ran[0] ?? {};

@@ -63,8 +63,7 @@ describe('the README', () => {
   });
 
   it('links every tutorial', () => {
-    const tutorials = ['docs/guides/README.md', ...TUTORIALS];
-    expect(tutorials.filter((page) => !readme.includes(`](${page}`))).toEqual([]);
+    expect(TUTORIALS.filter((page) => !readme.includes(`](${page}`))).toEqual([]);
   });
 });
 

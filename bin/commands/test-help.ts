@@ -72,7 +72,30 @@ Examples:
   finality test party stdio:"python3 bank.py" --system payment.ts --as bank
   finality test party module:./bank.mjs --system payment.ts --as bank --runs 200`;
 
+const SINK_HELP = `
+A target is hooks:"COMMAND" or hooks:FILE for four hooks behind our kit. For a
+whole sink it is stdio:"COMMAND", http://…, module:FILE or builtin:reference.
+docs/guides/vendor.md is a tutorial. \`finality test --help\` has all options.
+
+Exit codes: 0 passed; 1 a rule is broken; 2 something was not judged; 3 the
+target could not be used; 64 usage; 130 interrupted.
+
+Examples:
+  finality init hooks python                             # writes hooks.py
+  finality test sink hooks:"python3 hooks.py"
+  finality test sink builtin:reference+releasesByTimer   # a sink with one bug`;
+
+/** The help of a sink is the first that a vendor reads, so it has only these options, and fits on two screens. */
+const USUAL_FOR_SINKS = /^(case|failFast|level|powerLoss|runs|seed|searchOnly|yesSandbox|sources|verbose|html)$/;
+
+export const isSink = (role: string | undefined): boolean => role === 'sink' || role === 'hooks';
+
+/** Whether the help of a role shows an option that the role obeys. */
+export const isShown = (role: string | undefined, option: string): boolean =>
+  !isSink(role) || USUAL_FOR_SINKS.test(option);
+
 export function helpFor(role: string | undefined): string {
+  if (isSink(role)) return SINK_HELP;
   if (role === 'effects') return EFFECTS_HELP;
   return role === 'party' ? PARTY_HELP : ROLES_HELP;
 }

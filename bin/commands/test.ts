@@ -14,7 +14,7 @@ import { roleIn } from '../options/role.ts';
 import { type Reporting, setOption, withReporting } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
 import { note } from '../output/terminal.ts';
-import { helpFor } from './test-help.ts';
+import { helpFor, isShown, isSink } from './test-help.ts';
 
 interface TestOptions extends ConformanceOptions, Reporting {
   readonly case?: readonly string[];
@@ -105,10 +105,12 @@ export function testCommand(): Command {
     "print every step, cause and clause, and the target's log and messages of each failed case",
   )
     .configureHelp({
+      visibleArguments: (self) => (isSink(self.args[0]) ? [] : new Help().visibleArguments(self)),
       visibleOptions: (self) =>
         new Help()
           .visibleOptions(self)
-          .filter((option) => testerNamed(self.args[0])?.obeys(option.attributeName()) ?? true),
+          .filter((option) => testerNamed(self.args[0])?.obeys(option.attributeName()) ?? true)
+          .filter((option) => isShown(self.args[0], option.attributeName())),
     })
     .addHelpText('after', () => helpFor(command.args[0]))
     .action(async (first: string | undefined, second: string | undefined) => {

@@ -25,7 +25,7 @@ export const PURPOSE =
 /** The table at the top of the help. test/readme.test.ts checks that the table in docs/README.md has these commands and no others. */
 export const WHICH_COMMAND: readonly (readonly [has: string, ...commands: string[]])[] = [
   ['a service, workflow, MCP tool', 'test effects my.effects.json'],
-  ['a checkout script', 'learn -- COMMAND > my.effects.json', 'test effects my.effects.json'],
+  ['a script, to draft that file', 'learn -- COMMAND > my.effects.json'],
   ['a saga engine (via adapter)', 'test saga TARGET'],
   ['a participant (four hooks)', 'test sink hooks:TARGET'],
   ['hooks to put into service', 'sidecar ./hooks …'],

@@ -25,6 +25,7 @@ describe('finality', () => {
     const lines = out.trimEnd().split('\n');
     expect(code).toBe(0);
     expect(out.match(/^[A-Z].*:$/gm)).toEqual(['Which command do I run? If you have:', 'Options:', ...TASKS]);
+    expect(lines.slice(0, 6).join(' ')).toContain('two-phase commit and sagas');
     expect(lines.indexOf('Options:')).toBeLessThanOrEqual(24);
     expect(lines.length - lines.indexOf('Options:')).toBeLessThanOrEqual(39);
     expect(lines.filter((line) => line.length > 80)).toEqual([]);
@@ -34,6 +35,13 @@ describe('finality', () => {
     const [effects = '', all = ''] = [['effects'], []].map((role) => finality(['test', ...role, '--help']).out);
     for (const part of ['--depth', '--no-contain', '"composite-finality/effects"']) expect(effects).toContain(part);
     expect([effects, all].map((help) => help.includes('--card-key'))).toEqual([false, true]);
+  });
+
+  it.each(['sink', 'hooks'])('test %s --help fits on two screens, and says where the other options are', (role) => {
+    const lines = finality(['test', role, '--help']).out.trimEnd().split('\n');
+    expect(lines.length).toBeLessThanOrEqual(48);
+    expect(lines.filter((line) => line.length > 80)).toEqual([]);
+    for (const part of ['--case', '--power-loss', 'finality test --help']) expect(lines.join('\n')).toContain(part);
   });
 
   it('explain takes the name of a check of test effects', () => {
