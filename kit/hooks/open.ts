@@ -6,6 +6,7 @@ import { filledCommand } from '../../io/launch/filled-command.ts';
 import type { Launch } from '../../io/launch/process.ts';
 import { moduleAt } from '../../io/module.ts';
 import { filledText, PLACEHOLDER } from '../../io/values.ts';
+import { decoded } from '../../model/lenient.ts';
 import { type HookCall, type HookName, type Hooks, hookFor } from '../sink/hooks.ts';
 import type { Binding } from './binding.ts';
 import { Program, QUOTE_PORT } from './program.ts';
@@ -22,6 +23,7 @@ export interface Described {
   readonly spec: Optional<Command & { cwd: string; passEnv: readonly string[] }> & {
     readonly server: Optional<Command & { url: string; port: string | number }> | undefined;
     readonly services: readonly { readonly name: string; readonly env?: string | undefined }[];
+    readonly database?: { readonly env?: string | undefined } | undefined;
   };
   /** The routes that are the hooks. Absent if `run` serves hooks itself. */
   readonly binding?: Binding | undefined;
@@ -41,6 +43,8 @@ export interface Source<File extends Described = Described> {
 export interface Setting {
   /** Only under test: where the harness plays the provider. */
   readonly providerUrl?: string;
+  /** Only under test: the `database` of the file, which the harness has started. */
+  readonly databaseUrl?: string;
   readonly dataDir?: string;
   /** Told of what a command prints. */
   readonly printed?: (text: string) => void;
@@ -126,14 +130,17 @@ function surroundings({ where, file }: Source, setting: Setting, command: string
   const { providerUrl, dataDir = process.env.FINALITY_DATA_DIR ?? resolve() } = setting;
   const told = { PORT: String(port), FINALITY_PROVIDER_URL: providerUrl };
   if (file === undefined) return { ...setting, command, env: { ...process.env, ...told } };
-  const { services, server, env, passEnv = [], cwd = '' } = file.spec;
+  const { services, database, server, env, passEnv = [], cwd = '' } = file.spec;
   const here = resolve(dirname(where));
   const urls = services.map(({ name, env = '' }) => [name, env, providerUrl ?? process.env[env]] as const);
-  const values = { dir: dataDir, here, port, ...Object.fromEntries(urls.map(([name, , is]) => [`${name}.url`, is])) };
+  const ofServices = Object.fromEntries(urls.map(([name, , is]) => [`${name}.url`, is]));
+  const values = { dir: dataDir, here, port, ...ofServices, ...(database && databaseValues(database.env, setting)) };
   const fill = (text: string): string => filledText(text, (name) => Reflect.get(values, name));
   const inherited = providerUrl === undefined ? Object.keys(process.env) : ['PATH', 'HOME', 'LANG', ...passEnv];
   const variables = [
     ...inherited.map((name) => [name, process.env[name]]),
+    /** The port of the harness has no TLS, on which some drivers insist by default. */
+    ...(setting.databaseUrl?.startsWith('postgres') ? [['PGSSLMODE', 'disable']] : []),
     ...Object.entries({ ...env, ...server?.env }).map(([name, value]) => [name, fill(value)]),
     ...urls.filter(([, name]) => name !== '').map(([, name, is]) => [name, is]),
     [typeof server?.port === 'string' ? server.port.slice('env:'.length) : 'PORT', told.PORT],
@@ -144,6 +151,21 @@ function surroundings({ where, file }: Source, setting: Setting, command: string
     cwd: resolve(here, fill(cwd)),
     env: Object.fromEntries(variables),
   };
+}
+
+/** The values of `{database.url}` and its parts. In production, the URL is that of the variable which the file names. */
+function databaseValues(variable: string | undefined, { databaseUrl }: Setting): Readonly<Record<string, string>> {
+  const url = databaseUrl ?? process.env[variable ?? ''];
+  if (url === undefined || !URL.canParse(url)) {
+    const remedy =
+      variable === undefined ? 'give it "env", and put the URL into that variable' : `set ${variable} to it`;
+    throw new CannotStart(`only a test starts the "database" of the file, so its URL is needed: ${remedy}`);
+  }
+  const { protocol, hostname: host, port, pathname, username, password } = new URL(url);
+  const usualPort = protocol.startsWith('postgres') ? '5432' : '3306';
+  const login = { user: decoded(username), password: decoded(password) };
+  const parts = Object.entries({ url, host, port: port || usualPort, name: decoded(pathname.slice(1)), ...login });
+  return Object.fromEntries(parts.map(([name, part]) => [`database.${name}`, part]));
 }
 
 /** A module exports `createHooks(setting)`. A kill forgets what that has made. */

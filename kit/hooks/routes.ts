@@ -7,7 +7,9 @@ import { asText, fieldOf, jsonIn, pointedAt } from '../../io/values.ts';
 import type { HookCall, HookName } from '../sink/hooks.ts';
 import { keyOf } from '../sink/provider-key.ts';
 import { type Binding, type BoundRoute, evaluate, requestOf, type Sources, sourcesOf, Unfit } from './binding.ts';
-import { fetchText, type Heard, type Transport } from './wire.ts';
+import { fetchText, type Heard, responseText, type Transport } from './wire.ts';
+
+type Reply = Answered & { readonly status: number };
 
 const SEE_OTHER = 303;
 const isNamed = (state: string): boolean => ['held', 'stands', 'gone'].includes(state);
@@ -70,13 +72,14 @@ export class Routes {
     const why = isCommit ? undefined : this.misfit();
     if (why !== undefined) return { outcome: 'refused', why };
     if (isCommit && this.id === '') await this.states();
-    const status = isCommit ? (await this.request('commit')).status : await this.begin();
+    const { status, text } = await (isCommit ? this.request('commit') : this.begin());
     const states = await this.states();
     const isDone = hook === 'post' ? states.includes('stands') : states.includes('held') && status < 300;
     if (isDone) return { outcome: 'done', reference: this.id };
     const [isDeclined, isOver] = [this.isRefusal(status, isCommit), states.every(isGone)];
     const isRefused = isCommit ? isDeclined || (isOver && states.length > 0) : isDeclined && isOver;
-    return isRefused ? { outcome: 'refused' } : unclear(states, `HTTP ${status}, and `);
+    if (!isRefused) return unclear(states, `HTTP ${status}, and `);
+    return { outcome: 'refused', response: responseText(status, this.withoutVariables(text)) };
   }
 
   /** After `absent` a `do` is sent again. One that the API has accepted must be seen to have failed first. */
@@ -98,7 +101,7 @@ export class Routes {
     });
     if (isUnfit && states.length === 0) return this.releaseUnlisted();
     if (states.length === 0 || !states.every(isNamed)) {
-      const isRefused = this.isRefusal(await this.begin());
+      const isRefused = this.isRefusal((await this.begin()).status);
       states = await this.states();
       if (isRefused && states.length === 0) return this.releaseUnlisted();
     }
@@ -136,15 +139,29 @@ export class Routes {
     }
   }
 
-  private async begin(): Promise<number> {
-    const { status, json } = await this.request(this.first.verb);
-    if (status >= 300 && status !== SEE_OTHER) return status;
+  /** An API may echo a request, whose variables may be secrets. */
+  private withoutVariables(text: string): string {
+    const terms = this.binding.routes.flatMap(({ path, headers, body = '' }) => [
+      ...path,
+      ...headers.map(([, term]) => term),
+      body,
+    ]);
+    const secrets = terms
+      .flatMap(sourcesOf)
+      .flatMap((term) => (term.from === 'constant' && term.variable && term.value ? String(term.value) : []));
+    return secrets.reduce((hidden, secret) => hidden.replaceAll(secret, '***'), text);
+  }
+
+  private async begin(): Promise<Reply> {
+    const reply = await this.request(this.first.verb);
+    const { status, json } = reply;
+    if (status >= 300 && status !== SEE_OTHER) return reply;
     /** A `do` that is sent again may make another payment than the one that has failed. */
     const isKept = this.id !== '' && (this.first.verb !== 'do' || hasIdInPath(this.first));
     if (!isKept) this.id = asText(pointedAt(json, this.binding.idAt)) ?? '';
     this.acceptedAs = this.id;
     this.onAccepted(this.id);
-    return status;
+    return reply;
   }
 
   /** Of all that the API has for this key. It learns the id of a hold on the way. */
@@ -190,7 +207,8 @@ export class Routes {
     return { act: this.call.act, order, key: `${order}-${verb}`, id: this.id };
   }
 
-  private async request(verb: BoundRoute['verb']): Promise<Answered & { readonly status: number }> {
+  /** Sends one route, and draws no conclusion. Throws {@link Unfit} if the route needs what is not known. */
+  async request(verb: BoundRoute['verb']): Promise<Reply> {
     const route = this.route(verb);
     const { path, headers, body } = requestOf(route, this.sources(verb));
     const options = { method: route.method, headers, signal: this.signal };

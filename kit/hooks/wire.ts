@@ -14,6 +14,8 @@ export interface Heard {
   /** What made it `unknown` or `refused`. */
   readonly why?: string;
   readonly acceptedAs?: string;
+  /** Of a refusal over HTTP: its status and body. That may have acts, so it is for tests, and no log gets it. */
+  readonly response?: string;
 }
 
 /** It may throw, and must end when the signal is aborted. */
@@ -67,7 +69,7 @@ export async function fetchText(url: string, options: http.RequestOptions, body?
 }
 
 /** The body of an error often says what is wrong with the call. */
-function unexpected(status: number, body: string): string {
+export function responseText(status: number, body: string): string {
   const said = excerpt(body.replace(/\s+/g, ' ').trim());
   return said === '' ? `HTTP ${status}` : `HTTP ${status}: ${said}`;
 }
@@ -80,8 +82,10 @@ export const overHttp =
     const options = { method: 'POST', headers: { ...FORM, ...proofOf(proof) }, signal };
     const { status, headers, text: body } = await fetchText(url, options, formOf(call));
     const outcome = STATUSES[status];
-    if (outcome === undefined) throw new Error(unexpected(status, proof ? body.replaceAll(proof, '***') : body));
-    return { outcome, reference: String(headers.reference ?? '') };
+    const response = () => responseText(status, proof ? body.replaceAll(proof, '***') : body);
+    if (outcome === undefined) throw new Error(response());
+    const reference = String(headers.reference ?? '');
+    return outcome === 'refused' ? { outcome, reference, response: response() } : { outcome, reference };
   };
 
 export const lineFor = (id: number, hook: HookName, call: HookCall): string =>

@@ -28,10 +28,11 @@ export const HOOKS_FILE: DocumentKind<HooksFile> = { ...EFFECTS_FILE, read: read
 export function withoutSamples({ spec, binding, urlIn }: HooksFile): Described {
   const { run, server, env, passEnv, cwd } = spec;
   const services = spec.services.map(({ name, env }) => ({ name, env }));
-  return { spec: { run, server, env, passEnv, cwd, services }, binding, urlIn };
+  const database = spec.database && { env: spec.database.env };
+  return { spec: { run, server, env, passEnv, cwd, services, database }, binding, urlIn };
 }
 
-const IDLE = ['mcp', 'worker', 'recover', 'outcome', 'allOrNone', 'answers', 'keyForm', 'database', 'clock'] as const;
+const IDLE = ['mcp', 'worker', 'recover', 'outcome', 'allOrNone', 'answers', 'keyForm', 'clock'] as const;
 const LATER = ['commit', 'abort', 'list'] as const;
 
 const withBinding = (file: HooksFile, bound: Parsed<Bound>): Parsed<HooksFile> =>
@@ -45,18 +46,22 @@ function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
   const spec = read.value;
   const idle = IDLE.find((name) => name in spec);
   if (idle !== undefined) return refused(`/${idle}`, `Hooks have no use for "${idle}".`, 'Remove it.');
+  if (spec.database?.server !== undefined)
+    return refused('/database/server', 'For hooks the harness starts the database itself.', 'Remove "server".');
+  if (spec.database !== undefined && isBare)
+    return refused('/database', 'The file names no program that could use it.', 'Add "serve" or "run", or remove it.');
   for (const service of spec.services) {
     const other = (['host', 'command', 'upstream'] as const).find((name) => name in service);
     if (other !== undefined || service.mcp === true)
       return refused(`/services/${service.name}`, 'Hooks reach only a mock over HTTP.', 'Lead them there by "env".');
   }
   if (spec.actions.length > 0) return refused('/actions', 'Hooks have no use for "actions".', 'See docs/hooks.md.');
-  for (const [name, { run, ...more }] of Object.entries(spec.written?.always ?? {}))
-    if (run === undefined || Object.keys(more).length > 0 || /\{(order|key)\}/.test(run))
+  for (const [name, { run, sql, ...more }] of Object.entries(spec.written?.always ?? {}))
+    if (Object.keys(more).length > 0 || /\{(order|key)\}/.test(run ?? sql ?? '') || !run === !sql)
       return refused(
         `/always/${name}`,
-        'For hooks an invariant is one command for all orders.',
-        'Give only "run", without {order} or {key}.',
+        'For hooks an invariant is one command or query for all orders.',
+        'Give only "run" or "sql", without {order} or {key}.',
       );
   const [own, ...moreOwn] = spec.effects.filter(({ at }) => at === undefined);
   const [provided, ...moreProvided] = spec.effects.filter(({ at, optional }) => at !== undefined && optional !== true);

@@ -1,26 +1,25 @@
-/** Stops a call of a hook just before it changes a file in its data folder, so that a kill or a second call comes exactly there. */
+/**
+ * Stops a call of a hook just before it writes to its database, or without one before it changes a file in its data folder. So a kill
+ * or a second call comes exactly there.
+ */
 import { waitUntil } from '../../../../io/clock.ts';
 import { CannotStart, CouldNotRun } from '../../../../io/could-not-run.ts';
-import { isBusy } from '../../../../io/launch/tree.ts';
-import type { Change } from '../../../../io/power/calls.ts';
-import type { ChangeWatch, Hold } from '../../../../io/power/change-watch.ts';
 import { supervisorProgram } from '../../../../io/power/supervisor-program.ts';
 import { chosenPoints } from './chosen-points.ts';
 import type { Order } from './history.ts';
 import { untilIdle } from './idle.ts';
 import { type HooksTrial, isClear } from './trial.ts';
+import { type Change, fileWatch, type Stop, type Watch } from './watch.ts';
 
 /** Hooks that have just started may turn calls away for so long. */
 const STARTING_MS = 3_000;
 /** A second call counts as blocked once all threads were found asleep so often. That outlasts a short pause in its work. */
 const BLOCKED_LOOKS = 10;
 
-const BETWEEN_CHANGES =
-  'a short gap between writes to a mapped file or outside FINALITY_DATA_DIR, and a short race in hooks that have one thread';
 const timedSince = (why: string): string =>
   `a short gap in a hook: calls were interrupted only at moments of time, since ${why}`;
 const someChangesOf = (hook: string): string =>
-  `what happens at some of the changes that ${hook} makes in its files: there are more of them than a case has orders`;
+  `what happens at some of the changes that ${hook} makes in its books: there are more of them than a case has orders`;
 
 /** Undefined if the hooks fail to start or to run. */
 const unlessUnusable = <T>(work: Promise<T>): Promise<T | undefined> =>
@@ -37,7 +36,7 @@ async function comeUp(trial: HooksTrial): Promise<boolean> {
 }
 
 /** Starts the hooks anew under the supervisor. Returns why that cannot be done, if so. */
-async function supervise(trial: HooksTrial): Promise<ChangeWatch | string> {
+async function supervise(trial: HooksTrial): Promise<Watch | string> {
   const { runsInHarness, cannotCrash } = trial.options.target;
   if (runsInHarness === true || cannotCrash !== null) return 'the hooks are no command that the harness starts';
   const supervisor = supervisorProgram();
@@ -45,34 +44,35 @@ async function supervise(trial: HooksTrial): Promise<ChangeWatch | string> {
   /** They may be setting up their books, which the restart must not break off. */
   await comeUp(trial);
   const watch = await trial.rig.watch(supervisor.path);
-  if (await comeUp(trial)) return watch;
+  if (await comeUp(trial)) return fileWatch(watch);
   await trial.rig.unwatch();
   return 'lookUp gave no clear answer under the supervisor';
 }
 
-async function untilEndedOrBlocked(call: Promise<unknown>, hold: Hold): Promise<void> {
+async function untilEndedOrBlocked(call: Promise<unknown>, hold: Stop): Promise<void> {
   let hasEnded = false;
   const end = (): void => {
     hasEnded = true;
   };
   call.then(end, end);
-  const isWorking = (): boolean => isBusy(hold.change.supervisor);
-  await untilIdle(BLOCKED_LOOKS, isWorking, () => hasEnded);
+  await untilIdle(BLOCKED_LOOKS, hold.isOtherWorkGoingOn, () => hasEnded);
 }
 
 /** A *point* is the number of a change within one call, counted from 1. Where a call has none, `Not seen` says why. */
 export class Breakpoints {
   private readonly trial: HooksTrial;
-  private readonly watch: ChangeWatch | undefined;
+  private readonly watch: Watch | undefined;
   private areBooksElsewhere: boolean | undefined;
 
-  private constructor(trial: HooksTrial, watch?: ChangeWatch) {
+  private constructor(trial: HooksTrial, watch?: Watch) {
     this.trial = trial;
     this.watch = watch;
   }
 
   static async open(trial: HooksTrial): Promise<Breakpoints> {
-    const watch = await supervise(trial);
+    const { database } = trial.rig;
+    if (database !== undefined) await comeUp(trial);
+    const watch = database?.statements ?? (await supervise(trial));
     if (typeof watch !== 'string') return new Breakpoints(trial, watch);
     trial.unseen.add(timedSince(watch));
     return new Breakpoints(trial);
@@ -89,7 +89,7 @@ export class Breakpoints {
   pointsAmong(changes: readonly Change[], hook: string, most: number): readonly number[] {
     const { unseen } = this.trial;
     if (this.watch === undefined) return [];
-    unseen.add(changes.length > 0 ? BETWEEN_CHANGES : timedSince('the calls change no file in FINALITY_DATA_DIR'));
+    unseen.add(changes.length > 0 ? this.watch.unseenWithChanges : timedSince(this.watch.whyNoChanges));
     if (changes.length > most) unseen.add(someChangesOf(hook));
     return chosenPoints(changes, most);
   }
@@ -105,7 +105,8 @@ export class Breakpoints {
   /** Makes the call, and kills the hooks at the point. A call that ends before it is not killed. */
   async killAt<T>(point: number, call: () => Promise<T>): Promise<T> {
     const open = call();
-    if ((await this.holdAt(point, open)) !== undefined) await this.trial.kill();
+    const hold = await this.holdAt(point, open);
+    if (hold !== undefined) await this.trial.kill().finally(hold.drop);
     return open;
   }
 
@@ -130,10 +131,10 @@ export class Breakpoints {
     return (await Promise.all([both, resumed]))[0];
   }
 
-  private async holdAt(point: number, call: Promise<unknown>): Promise<Hold | undefined> {
+  private async holdAt(point: number, call: Promise<unknown>): Promise<Stop | undefined> {
     const hold = await this.watch?.holdBefore(point, call);
     if (hold !== undefined)
-      this.trial.say('kit', 'fault', `the call is stopped before its change ${point}, of ${hold.change.path}`);
+      this.trial.say('kit', 'fault', `the call is stopped before its change ${point}, ${hold.subject}`);
     return hold;
   }
 

@@ -5,10 +5,14 @@ import { waitUntil } from '../../../../io/clock.ts';
 const LONGEST_WAIT_MS = 1_500;
 
 /** Resolves once the hooks were not busy at so many looks, which are 20 ms apart, or once `isOver` says so. */
-export async function untilIdle(looks: number, isBusy: () => boolean, isOver = (): boolean => false): Promise<void> {
+export async function untilIdle(
+  looks: number,
+  isBusy: () => boolean | Promise<boolean>,
+  isOver = (): boolean => false,
+): Promise<void> {
   let idleLooks = 0;
   await waitUntil(async () => {
-    if (!isBusy()) idleLooks++;
+    if (!(await isBusy())) idleLooks++;
     return idleLooks >= looks || isOver();
   }, LONGEST_WAIT_MS);
 }

@@ -1,20 +1,21 @@
 /** What an effects file says of a program's own books: how they are set up, and how they are read. */
 
 import { itemsOfOrder } from '../../../../effects/drivers/items.ts';
-import { routeOf } from '../../../../effects/file/spec.ts';
+import { type Route, routeOf } from '../../../../effects/file/spec.ts';
 import { isNothing, oneLine } from '../../../../effects/history/records.ts';
 import { timeoutSignal, within } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { MAX_OUTPUT, Process } from '../../../../io/launch/process.ts';
 import { stateIn } from '../../../../io/listing.ts';
 import { Disk } from '../../../../io/power/disk.ts';
-import { filledText, jsonIn } from '../../../../io/values.ts';
+import { filledText, jsonIn, type Values } from '../../../../io/values.ts';
 import type { Connection } from '../../../../kit/hooks/open.ts';
 import { Routes } from '../../../../kit/hooks/routes.ts';
 import type { HookCall } from '../../../../kit/sink/hooks.ts';
 import { keyOf } from '../../../../kit/sink/provider-key.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import type { Source } from '../file.ts';
+import type { HooksDatabase } from './database.ts';
 import type { Count } from './history.ts';
 
 export type Listing = (call: HookCall) => Promise<Count>;
@@ -23,13 +24,19 @@ export type Listing = (call: HookCall) => Promise<Count>;
 export type Audit = () => Promise<string | undefined>;
 
 const LIMIT_MS = 30_000;
+/** The migrations of a real application take minutes. */
+const MIGRATION_MS = 300_000;
 
-async function outputOf(command: string, { launchOf }: Connection, { isQuery = true } = {}): Promise<string> {
+async function outputOf(
+  command: string,
+  { launchOf }: Connection,
+  { isQuery = true, limitMs = LIMIT_MS } = {},
+): Promise<string> {
   const launch = launchOf(command);
   /** Only a cut of the power must know what these commands write. */
   const isObserver = Disk.at(launch.dataDir ?? '') === undefined;
   const process = new Process({ ...launch, answers: true, isQuery, isObserver });
-  const exit = await within(process.exited, LIMIT_MS);
+  const exit = await within(process.exited, limitMs);
   await process.kill();
   if (process.output.stdout.length >= MAX_OUTPUT)
     throw new CouldNotRun('target', `"${command}" printed 64 MiB or more`);
@@ -45,12 +52,29 @@ export async function setUp({ file }: Source, connection: Connection): Promise<v
   if (file?.spec.setup !== undefined) await outputOf(file.spec.setup, connection, { isQuery: false });
 }
 
-export function auditing({ file }: Source, connection: Connection): Audit | undefined {
+/** `connection` must lead to the template of the database. */
+export async function setUpDatabase({ file }: Source, connection: Connection): Promise<void> {
+  const command = file?.spec.database?.setup;
+  if (command !== undefined) await outputOf(command, connection, { isQuery: false, limitMs: MIGRATION_MS });
+}
+
+/** What a command prints, or the rows of a query as JSON. */
+async function responseTo(
+  { run = '', sql }: Partial<Route>,
+  values: Values,
+  connection: Connection,
+  database: HooksDatabase | undefined,
+): Promise<string> {
+  if (sql === undefined || database === undefined) return outputOf(filledText(run, values), connection);
+  return JSON.stringify(await database.rows(sql, values));
+}
+
+export function auditing({ file }: Source, connection: Connection, database?: HooksDatabase): Audit | undefined {
   if (file === undefined || file.spec.always.length === 0) return undefined;
   return async () => {
     await connection.start();
     for (const invariant of file.spec.always) {
-      const text = await outputOf(routeOf(invariant, 'list')?.run ?? '', connection);
+      const text = await responseTo(routeOf(invariant, 'list') ?? {}, () => undefined, connection, database);
       const json = jsonIn(text);
       const found = json === undefined ? text.trim() : json;
       if (!isNothing(found)) return `"${invariant.name}" finds: ${excerpt(oneLine(found))}`;
@@ -59,14 +83,14 @@ export function auditing({ file }: Source, connection: Connection): Audit | unde
   };
 }
 
-export function listing({ file }: Source, connection: Connection): Listing | undefined {
+export function listing({ file }: Source, connection: Connection, database?: HooksDatabase): Listing | undefined {
   const list = file?.own && routeOf(file.own, 'list');
   if (list === undefined) return undefined;
   const itemsOf = async (call: HookCall): Promise<readonly unknown[]> => {
     const base = await connection.start();
     if (file?.binding !== undefined) return new Routes(file.binding, base, call, timeoutSignal(LIMIT_MS)).items();
     const values = (name: string) => (name === 'order' ? keyOf(call) : undefined);
-    const text = await outputOf(filledText(list.run ?? '', values), connection);
+    const text = await responseTo(list, values, connection, database);
     return itemsOfOrder(list, { text, json: jsonIn(text) }, values);
   };
   return async (call) => {

@@ -5,6 +5,7 @@ import { sleep } from '../../../../io/clock.ts';
 import { Breakpoints } from './breakpoints.ts';
 import type { Called, Order, Plan } from './history.ts';
 import { RULE_OF } from './judge.ts';
+import { tryLoneAbort } from './lone-abort.ts';
 import { ended, expectReleased, held } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
 import { momentsIn, usualCall, type Write } from './usual-call.ts';
@@ -73,10 +74,12 @@ async function meetAtMoments(trial: HooksTrial): Promise<void> {
 /** The moments of time are no mere fallback: while the only thread of a program is stopped at a change, no second call can run. */
 export async function releaseMeetsReserve(trial: HooksTrial): Promise<void> {
   await meetAtMoments(trial);
-  if (trial.callsProvider) return;
-  const breakpoints = await Breakpoints.open(trial);
-  await meetAtChanges(trial, breakpoints);
-  await meetBehindAnother(trial, breakpoints);
+  if (!trial.callsProvider) {
+    const breakpoints = await Breakpoints.open(trial);
+    await meetAtChanges(trial, breakpoints);
+    await meetBehindAnother(trial, breakpoints);
+  }
+  await tryLoneAbort(trial);
 }
 
 export async function lookUpMeetsPost(trial: HooksTrial): Promise<void> {

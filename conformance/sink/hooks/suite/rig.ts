@@ -8,14 +8,23 @@ import type { TrialOptions } from '../../../../harness/trial.ts';
 import { killStrays } from '../../../../io/launch/process.ts';
 import { removeUnlessMounted } from '../../../../io/mounts.ts';
 import { ChangeWatch } from '../../../../io/power/change-watch.ts';
-import { type Connection, connect } from '../../../../kit/hooks/open.ts';
+import { type Connection, connect, type Setting } from '../../../../kit/hooks/open.ts';
 import type { Source } from '../file.ts';
 import { mockedBooks } from './books.ts';
-import { type Audit, auditing, type Listing, listing, setUp } from './own-books.ts';
+import { HooksDatabase } from './database.ts';
+import type { SharedServer } from './database-server.ts';
+import { type Audit, auditing, type Listing, listing, setUp, setUpDatabase } from './own-books.ts';
 import { ProviderServer } from './provider-server.ts';
 import { TestProvider } from './test-provider.ts';
 
 const LOG_KEPT = 65_536;
+
+/** What all rigs of a run have in common. */
+export interface Hooked {
+  readonly source: Source;
+  /** If the file has a `database`. */
+  readonly databases: SharedServer | undefined;
+}
 
 export class Rig {
   readonly provider: ProviderServer;
@@ -23,35 +32,45 @@ export class Rig {
   connection!: Connection;
   list: Listing | undefined;
   audit: Audit | undefined;
+  readonly database: HooksDatabase | undefined;
   log = '';
   private readonly source: Source;
   readonly dataDir: string;
   private readonly power: TrialOptions['power'];
   private changes: ChangeWatch | undefined;
 
-  constructor(source: Source, { nonce = '', dataDir, power }: Pick<TrialOptions, 'nonce' | 'dataDir' | 'power'>) {
+  constructor(
+    { source, databases }: Hooked,
+    { nonce = '', dataDir, power }: Pick<TrialOptions, 'nonce' | 'dataDir' | 'power'>,
+  ) {
     const { file } = source;
     this.source = source;
     this.dataDir = dataDir();
     this.power = power;
+    this.database = databases && new HooksDatabase(databases.server, this.dataDir);
     this.provider = new ProviderServer(
       file?.provided ? mockedBooks(file.spec, file.provided, nonce) : new TestProvider(),
     );
   }
 
   async start(): Promise<void> {
-    const { source, provider, dataDir } = this;
+    const { source, provider, dataDir, database } = this;
     if (this.connection === undefined) {
       await provider.open();
       const printed = (text: string): void => {
         this.log = (this.log + text).slice(-LOG_KEPT);
       };
-      this.connection = connect(source, { providerUrl: provider.url, dataDir, printed });
+      const setting: Setting = { providerUrl: provider.url, dataDir, printed };
+      const setUpTemplate = (url: string) => setUpDatabase(source, connect(source, { ...setting, databaseUrl: url }));
+      this.connection = connect(source, {
+        ...setting,
+        ...(database && { databaseUrl: await database.open(setUpTemplate) }),
+      });
       await setUp(source, this.connection);
       await refuseDaemonOfSetup(dataDir);
       this.power?.settle(dataDir);
-      this.audit = auditing(source, this.connection);
-      this.list = listing(source, this.connection);
+      this.audit = auditing(source, this.connection, database);
+      this.list = listing(source, this.connection, database);
     }
     await this.connection.start();
   }
@@ -73,12 +92,13 @@ export class Rig {
   async end(): Promise<void> {
     await this.unwatch();
     this.provider.close();
+    await this.database?.close();
   }
 }
 
-export async function inOtherRig<T>(source: Source, work: (rig: Rig) => Promise<T>): Promise<T> {
+export async function inOtherRig<T>(hooked: Hooked, work: (rig: Rig) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'finality-'));
-  const rig = new Rig(source, { dataDir: () => folder });
+  const rig = new Rig(hooked, { dataDir: () => folder });
   try {
     await rig.start();
     return await work(rig);

@@ -10,6 +10,7 @@ import { REQUIREMENTS } from '../../requirements.ts';
 import { HOOKS_FILE, type Source } from '../file.ts';
 import { boundText } from './binding-text.ts';
 import { HOOKS_CASES, NEEDS } from './cases.ts';
+import { SharedServer } from './database-server.ts';
 import { HOOK_RULES } from './judge.ts';
 import { KIT_GENERATOR } from './kit-run.ts';
 import { type HooksTarget, HooksTrial, SIGHTS, type Sight } from './trial.ts';
@@ -28,10 +29,20 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
   const without = [...(spec?.without ?? []), ...(provided?.without ?? [])];
   const invariants = (spec?.always ?? []).map((each) => `always ${each.name}`);
   const audits = Object.values(spec?.written?.always ?? {}).map(({ run }) => run);
-  const commands = [spec?.run?.replace(/^stdio:/, ''), spec?.server?.run, url, spec?.setup, ...audits];
+  const commands = [
+    spec?.run?.replace(/^stdio:/, ''),
+    spec?.server?.run,
+    url,
+    spec?.setup,
+    spec?.database?.setup,
+    ...audits,
+  ];
+  const databases = spec?.database && new SharedServer(spec.database);
   return parsed({
     name,
     source,
+    databases,
+    ...(databases && { end: () => databases.end() }),
     written: spec?.written,
     commands: file?.urlIn === undefined ? commands.filter((each) => each !== undefined) : [],
     ...(file && {

@@ -11,13 +11,13 @@ import { keyOf } from '../../../../kit/sink/provider-key.ts';
 import { reason } from '../../../../properties/results/reasons/index.ts';
 import type { ScheduleStep } from '../../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
-import type { Source } from '../file.ts';
 import { type Called, type Count, noteAnswer, type Order, type Plan } from './history.ts';
 import { type Breach, judgeAnswer, judgeBooks, judgeChanges, RULE_OF, withDoubt } from './judge.ts';
+import { isRefusalOfNewOrder, lackOfFunds } from './lack-of-funds.ts';
 import type { ProviderServer } from './provider-server.ts';
-import { inOtherRig, Rig } from './rig.ts';
+import { type Hooked, inOtherRig, Rig } from './rig.ts';
 
-export type HooksTarget = Target & { readonly source: Source };
+export type HooksTarget = Target & Hooked;
 
 /** What shows the holds and effects of hooks. */
 export const SIGHTS = ['test provider', 'mock', 'list', 'answers'] as const;
@@ -39,6 +39,8 @@ const BREAKER_FAILURES = 3;
 export const RECOVERY_MS = 65_000;
 /** So many calls without a line in answer show that a command does not speak stdio. */
 const SILENT_CALLS = 3;
+const STATEMENT_FAULTS =
+  'errors and lost replies at the statements of the hooks, which got none: `finality test effects` injects them';
 const PARTIES = ['kit', 'reserve', 'post', 'release', 'lookUp', 'provider', 'reverse'] as const;
 
 export const isClear = (outcome: Outcome): boolean => outcome !== 'unknown' && outcome !== 'not now';
@@ -59,7 +61,8 @@ const named = (breach: Breach, { parent }: Order): Breach =>
 
 export class HooksTrial extends Trial {
   readonly identity: Identity = { name: "the sink kit on the vendor's hooks", version: this.options.version };
-  readonly source = (this.options.target as HooksTarget).source;
+  private readonly target = this.options.target as HooksTarget;
+  readonly source = this.target.source;
   readonly canReserve = canReserve(this.source);
   readonly provider: ProviderServer;
   lastAsked: string | undefined;
@@ -85,7 +88,7 @@ export class HooksTrial extends Trial {
   constructor(options: TrialOptions, sight: Sight | null) {
     super(options);
     this.sight = sight;
-    this.rig = options.spare?.take(Rig) ?? new Rig(this.source, options);
+    this.rig = options.spare?.take(Rig) ?? new Rig(this.target, options);
     this.provider = this.rig.provider;
     this.provider.serve({
       say: (called, kind, text) =>
@@ -97,6 +100,7 @@ export class HooksTrial extends Trial {
   async start(): Promise<void> {
     this.options.transcript?.keepLog(() => this.rig.log);
     await this.rig.start();
+    if (this.rig.database !== undefined) this.unseen.add(STATEMENT_FAULTS);
     this.canReverse = await this.rig.connection.canReverse();
     this.sight ??= await this.findSight();
   }
@@ -129,7 +133,7 @@ export class HooksTrial extends Trial {
     await this.rig.connection.kill();
     const lookUp = callFor('lookUp', call, this.canReserve);
     const ask = ({ connection }: Rig) => hear(connection.send, 'lookUp', lookUp, TIMEOUT_MS);
-    return (await inOtherRig(this.source, ask)).outcome;
+    return (await inOtherRig(this.target, ask)).outcome;
   }
 
   /** A failure shows only what follows. */
@@ -186,13 +190,9 @@ export class HooksTrial extends Trial {
       this.options.power?.committed(this.rig.dataDir, `${name} answered ${heard.outcome}`);
     await this.killing;
     this.options.transcript?.note('<', { hook: name, ...heard });
+    const why = heard.why ?? heard.response;
     events.push(
-      this.say(
-        name,
-        'message',
-        `answers ${heard.outcome} for ${order.name}${heard.why ? ` (${heard.why})` : ''}`,
-        'kit',
-      ),
+      this.say(name, 'message', `answers ${heard.outcome} for ${order.name}${why ? ` (${why})` : ''}`, 'kit'),
     );
     if (heard.why?.startsWith('no answer') && called.sent.length === 0) this.noteSilence();
     if (!isClear(heard.outcome) && called.sent.some(({ fault }) => fault !== undefined))
@@ -219,12 +219,21 @@ export class HooksTrial extends Trial {
     );
     const all = answered.map(({ called }) => called);
     if (this.provider.isAmbiguous) throw new NotApplicable('its requests do not say which key they are for');
+    const refusal = answered.find(({ called, after }) => isRefusalOfNewOrder(called, after, this.canReserve));
+    if (refusal !== undefined && !this.callsProvider) await this.endIfFundsAreUsedUp(refusal.called);
     for (const [index, { called, after }] of answered.entries()) {
       /** `not now` speaks only for the requests of its own call, and those of overlapping calls look alike. */
       const isShared = all.some((other) => other !== called && other.order === called.order);
       if (!isShared || called.outcome !== 'not now') this.judge(called, before[index] as Count, after);
     }
     return all;
+  }
+
+  /** No books show whether a refusal is true. It may be, if an order that has nothing to do with the case is refused too. */
+  private async endIfFundsAreUsedUp(refused: Called & Heard): Promise<void> {
+    const accepted = this.orders.filter(({ phase }) => phase === 'held' || phase === 'posted').length;
+    const { outcome } = await this.aside(() => this.ask(refused.hook, this.order({})));
+    if (outcome === 'refused') throw lackOfFunds(refused, accepted);
   }
 
   async call(hook: HookName, order: Order, plan?: Plan): Promise<Called & Heard> {

@@ -1,10 +1,10 @@
 /** What a call of a hook does when nothing disturbs it. Kills and second calls are placed by that. */
 import { preciseTime } from '../../../../io/clock.ts';
-import type { Change } from '../../../../io/power/calls.ts';
 import type { Breakpoints } from './breakpoints.ts';
 import type { Order } from './history.ts';
 import { ended, held } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
+import type { Change } from './watch.ts';
 
 export type Write = 'reserve' | 'post' | 'release';
 

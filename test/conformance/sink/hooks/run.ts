@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import type { ConformanceResult } from '../../../../properties/results/result.ts';
 import { type Conformance, runConformance } from '../../../../runs/library/conformance.ts';
 import type { ConformanceOptions } from '../../../../runs/library/conformance-plan.ts';
@@ -27,3 +28,16 @@ export function blamedIn({ cases, random }: ConformanceResult): readonly string[
   const all = [...cases, ...(random?.found ?? []).flatMap((each) => each.case ?? [])];
   return [...new Set(all.flatMap(({ reasons = [] }) => reasons.map(({ code, facts }) => `${facts.hook} ${code}`)))];
 }
+
+export const PROGRAMS: string = fileURLToPath(new URL('programs', import.meta.url));
+
+/** Runs the suite on an effects file with these members, whose commands start in `programs/`. */
+export const testFile = (members: object, options: ConformanceOptions = {}): Promise<Conformance> =>
+  inFolder((folder) => {
+    const file = join(folder, 'hooks.json');
+    writeFileSync(
+      file,
+      JSON.stringify({ format: 'composite-finality/effects', version: 2, cwd: PROGRAMS, ...members }),
+    );
+    return runConformance('sink', `hooks:${file}`, options);
+  });
