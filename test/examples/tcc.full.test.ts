@@ -1,0 +1,49 @@
+/** The table in the README of `examples/tcc`. */
+import { fileURLToPath } from 'node:url';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { runConformance } from '../../runs/library/conformance.ts';
+import { testEffects } from '../../runs/library/effects.ts';
+import { blamedIn } from '../conformance/sink/hooks/run.ts';
+import { flat } from '../effects/tested.ts';
+
+const FILE = fileURLToPath(new URL('../../examples/tcc/stock.effects.yaml', import.meta.url));
+const SINGLE_FAULTS = { depth: 1, yesSandbox: true, failFast: true };
+
+afterEach(() => void vi.unstubAllEnvs());
+
+describe('test effects', () => {
+  test('passes the right service', async () => {
+    const { exitCode, text } = await testEffects(FILE, SINGLE_FAULTS);
+    expect(exitCode, text).toBe(0);
+  });
+
+  test.each([
+    ['no-mark', 'overtaken', 'overtaken at stock.commit/prepare'],
+    ['two-commits', 'kill-after', 'kill-after at stock.commit/sql(commit and chain)'],
+  ])('fails %s at %s', async (bug, fault, schedule) => {
+    vi.stubEnv('BUG', bug);
+    const { exitCode, text } = await testEffects(FILE, { ...SINGLE_FAULTS, only: [fault] });
+    expect([exitCode, flat(text)]).toEqual([1, expect.stringContaining(schedule)]);
+  });
+});
+
+describe('test sink', () => {
+  test('passes the right service without a warning', async () => {
+    const { exitCode, result, text } = await runConformance('sink', `hooks:${FILE}`);
+    expect([exitCode, result.oddities], text).toEqual([0, []]);
+  });
+
+  test('passes no-mark with a warning', async () => {
+    vi.stubEnv('BUG', 'no-mark');
+    const { exitCode, text } = await runConformance('sink', `hooks:${FILE}`, {
+      cases: ['hooks-release-meets-reserve'],
+    });
+    expect([exitCode, flat(text)]).toEqual([0, expect.stringContaining('holds only behind the kit')]);
+  });
+
+  test('fails two-commits', async () => {
+    vi.stubEnv('BUG', 'two-commits');
+    const { result, text } = await runConformance('sink', `hooks:${FILE}`, { cases: ['hooks-restart-between-tries'] });
+    expect(blamedIn(result), text).toEqual(['post hooks/half-done']);
+  });
+});
