@@ -17,6 +17,8 @@ const SPANS = `Write each call and its answer ${AS_TRACE}.`;
 const HISTORY = `Write each activity (scheduled: step.called; completed or failed: step.answered) ${AS_TRACE}.`;
 const LEARN =
   'To test the server, draft a file for finality test effects from it: finality learn FILE --serve COMMAND.';
+const AS_SYSTEM =
+  'Write its roles, messages and invariants as a system in TypeScript (docs/reference/own-systems.md), and run finality verify on that.';
 const UNPACK = 'Unpack it, and give the file inside; only gzip is read directly.';
 
 type Format = readonly [name: string, signs: readonly RegExp[], remedy: string];
@@ -34,6 +36,17 @@ const FORMATS: readonly Format[] = [
   ['an HTML page', [/^\s*<(?:!doctype html|html)/i], 'Download the raw file, not the page that shows it.'],
   ['a JUnit report', [/^\s*</, /<testsuites?\b/], 'Give the record of the run, from .finality/runs or --events.'],
   ['XML', [/^\s*<[?!a-z]/i], 'Write it as JSON; docs/reference/formats.md lists the formats.'],
+  ['a TLA+ module', [/^\s{0,80}-{4,80} {0,8}MODULE +\w+ {0,8}-{4}/m], AS_SYSTEM],
+  ['a configuration of TLC, for a TLA+ module', [/^(?:SPECIFICATION|INIT)\s{1,80}\w+\s*?$/m], AS_SYSTEM],
+  ['a Quint module', [/^module \w+ \{/m, /^[ \t]+(?:action|pure (?:def|val)|val) \w/m], AS_SYSTEM],
+  ['an Alloy model', [/^(?:(?:abstract|one|lone|some|var) ){0,3}sig \w[^\n{]{0,200}\{/m], AS_SYSTEM],
+  ['a Promela model', [/^(?:active (?:\[\w+\] )?)?proctype \w+ ?\(/m], AS_SYSTEM],
+  ['a program in P', [/^(?:machine|spec) \w/m, /^[ \t]+start state \w/m], AS_SYSTEM],
+  [
+    'a Protocol Buffers definition',
+    [/^(?:syntax ?= ?["']proto[23]|edition ?= ?"20\d\d)/m],
+    'To test a client of such a service, describe it for finality test effects, and name the port of the server under "allow" (docs/guides/effects.md).',
+  ],
   ['an OpenTelemetry (OTLP) export', [key('resource_?(?:[Ss]pans|[Ll]ogs|[Mm]etrics)|scopeSpans')], SPANS],
   ['a Jaeger trace', [key('traceID'), key('spanID|spans')], SPANS],
   ['a Zipkin trace', [key('traceId'), key('localEndpoint')], SPANS],
@@ -81,7 +94,10 @@ const FORMATS: readonly Format[] = [
   ['a SARIF report', [/sarif/i, key('runs')], 'Give the record of the run, from .finality/runs or --events.'],
   [
     'a log with a prefix before the JSON of each line',
-    [/(?:^|\n)(?![\s{"#/-]|[a-z_]+: |\[\s*[{\]\n\r])[^\n{]{1,300}\{ ?"[^\n]*\}\r?(?:\n|$)/, /^(?!\s*(?:\[\s*)?\{)/],
+    [
+      /(?:^|\n)(?![\s{"#/-]|[a-z_]+: |\[\s*[{\]\n\r])[^\n{]{1,300}(?<! = |return )\{ ?"[^"\n]{0,200}" ?:[^\n]*\}\r?(?:\n|$)/,
+      /^(?!\s*(?:\[\s*)?\{)/,
+    ],
     `Remove the prefix, for example with sed -n 's/^[^{]*{/{/p', and give the result.`,
   ],
   [

@@ -25,6 +25,13 @@ const FILES: Readonly<Record<string, string | object>> = {
   HTML: '<!DOCTYPE html>\n<html></html>',
   CSV: 'saga;at;entry\nS-1;5;intent\n',
   Jepsen: '{:type :invoke, :f :read, :process 0}\n',
+  'TLA\\+': '\\* Two-phase commit\n---- MODULE commit ----\nTypeOK == state \\in {"working", "prepared"}\n====\n',
+  TLC: 'CONSTANT RM = {"r1", "r2"}\nSPECIFICATION Spec\nINVARIANT TypeOK\n',
+  Quint: 'module commit {\n  var state: str\n  action init = all { state\' = "working" }\n}\n',
+  Alloy: 'abstract sig State {}\none sig Working extends State {}\n',
+  Promela: 'mtype = { yes, no };\nactive [2] proctype manager() { skip }\n',
+  'in P': 'machine Coordinator {\n  start state Init { }\n}\n',
+  'Protocol Buffers': 'syntax = "proto3";\nservice Bank { rpc Pay (Order) returns (Receipt); }\n',
   prefix: '2026-12-21T02:10:00Z INFO {"format":"composite-finality/trace","version":1}\n',
   'prefix before': '[pod/shop] {"saga":"S-1","at":5,"entry":"intent"}\n',
   'text log': '2026-12-21 02:10:00 paid\n',
@@ -52,6 +59,15 @@ test.each(['HAR', 'OpenAPI', 'Postman', 'Compose', 'Temporal'])('%s leads to lea
   const read = JSON.stringify(checked(Buffer.from(typeof file === 'string' ? file : JSON.stringify(file))));
   for (const command of ['finality learn', 'finality test effects']) expect(read).toContain(command);
 });
+
+test.each(['States == {"working", "prepared"}\n', 'order = {"id": 1}\n', 'def order():\n  pass\nreturn {"id": 1}\n'])(
+  'source code with braces is no log: %j',
+  (text) => {
+    const read = readWorkflowDocument(Buffer.from(text));
+    expect(read.ok).toBe(false);
+    expect(JSON.stringify(read)).not.toContain('a log with a prefix');
+  },
+);
 
 test('a document of ours keeps its own problems, whatever its members are called', () => {
   const file = JSON.stringify({ format: 'composite-finality/workflow', version: 1, StartAt: 'a', States: {} });
