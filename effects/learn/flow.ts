@@ -6,7 +6,7 @@ import { someOf } from './exchange.ts';
 import type { Template } from './templates.ts';
 import { file } from './text-index.ts';
 import { Names, type Value } from './values.ts';
-import { ABORTS, COMMITS, LOGS_IN, MAKES, REGISTERS, UNDOES } from './words.ts';
+import { ABORTS, COMMITS, HOLDS, LOGS_IN, MAKES, REGISTERS, UNDOES } from './words.ts';
 
 /** A request of the draft. It stands for all that the client sent to the same end, for whichever order. */
 export interface Part {
@@ -85,6 +85,8 @@ function lastOf(actions: readonly Part[]): readonly Part[] {
   return actions.filter((part) => !covered.has(part));
 }
 
+const isHold = ({ word, isWrite, isLogin }: Template): boolean => isWrite && !isLogin && HOLDS.test(word);
+
 /** A write is a step only if it logs in, or makes what later requests name and nothing at a provider. So no fault is lost. */
 function kindOf(template: Template, changes: Changes, isNeeded: boolean): Part['kind'] {
   const { word, isWrite, gives, answer } = template;
@@ -92,9 +94,8 @@ function kindOf(template: Template, changes: Changes, isNeeded: boolean): Part['
   if (LOGS_IN.test(word) || (isWrite && REGISTERS.test(word))) return isWrite || gives.length > 0 ? 'step' : 'read';
   if (template.isLookup) return gives.length > 0 || isNeeded ? 'step' : 'read';
   if (!isWrite) return gives.length > 0 || (isNeeded && answer.headers?.['set-cookie'] !== undefined) ? 'step' : 'read';
-  return gives.length > 0 && ![MAKES, COMMITS, UNDOES, ABORTS].some((words) => words.test(word)) && isNeeded
-    ? 'step'
-    : 'action';
+  const isTelling = isHold(template) || [MAKES, COMMITS, UNDOES, ABORTS].some((words) => words.test(word));
+  return gives.length > 0 && !isTelling && isNeeded ? 'step' : 'action';
 }
 
 const routeOf = ({ written, word }: Template): string => `${written.call} ${word}`;
@@ -176,7 +177,12 @@ export const claimsBy = ({ actions }: Flow, changes: Changes): Claims =>
 /** As the words of the routes say. There is then one effect, by default with the name of the action that makes it. */
 export function claimsByWords({ actions }: Flow, effect: string | undefined): Claims {
   const undoes = ({ name }: Part) => UNDOES.test(name) || ABORTS.test(name);
-  const isMaker = (part: Part) => MAKES.test(part.name) && !undoes(part);
+  /** A hold begins the effect only if something decides it, and if it does not follow a payment as its confirmation. */
+  const isFirstHold = (part: Part) =>
+    isHold(part.template) &&
+    !part.after.some(({ name }) => MAKES.test(name)) &&
+    actions.some((each) => each.after.includes(part) && (COMMITS.test(each.name) || undoes(each)));
+  const isMaker = (part: Part) => (MAKES.test(part.name) || isFirstHold(part)) && !undoes(part);
   const makers = actions.filter(
     (part) =>
       isMaker(part) && !actions.some((each) => isMaker(each) && each.after.includes(part) && !COMMITS.test(each.name)),

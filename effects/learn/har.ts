@@ -1,14 +1,36 @@
 /** The exchanges of a HAR 1.2 file that are with the application itself. */
 import type { IncomingHttpHeaders } from 'node:http';
 import * as z from 'zod';
-import { jsonIn } from '../../io/values.ts';
+import { isObject, jsonIn } from '../../io/values.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
+import { formOf } from '../drivers/client.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
 
 /** Recorders leave out much that the format demands, so only a request's method and URL are needed. No response counts as a success. */
 const text = z.string().catch('');
-const pairs = z.array(z.object({ name: text, value: text })).catch([]);
-const payload = z.object({ mimeType: text, text, encoding: text, params: pairs }).optional().catch(undefined);
+const scalar = z.union([z.number().transform(String), z.boolean().transform(String), text]);
+/** Some write headers as one object, in which a repeated header has a list. */
+const asList = (all: unknown): unknown =>
+  isObject(all) && !Array.isArray(all)
+    ? Object.entries(all).flatMap(([name, values]) => [values].flat().map((value) => ({ name, value })))
+    : all;
+const pairs = z.preprocess(asList, z.array(z.object({ name: text, value: scalar }))).catch([]);
+/** Some have parsed the `text` of a body, and some write a text in place of the whole body. */
+const payload = z
+  .preprocess(
+    (body) => (typeof body === 'string' ? { text: body } : body),
+    z.object({
+      mimeType: text,
+      text: z.unknown().optional(),
+      encoding: text,
+      params: pairs,
+      size: z.number().catch(0),
+      _file: text,
+    }),
+  )
+  .optional()
+  .catch(undefined);
+type Payload = z.infer<typeof payload>;
 const status = z.preprocess((each) => Number(each ?? 200), z.number()).catch(200);
 
 const entrySchema = z.object({
@@ -50,11 +72,27 @@ function headersOf(all: Entry['request']['headers']): IncomingHttpHeaders {
   return { ...Object.fromEntries(named), 'set-cookie': cookies.length > 0 ? cookies : undefined };
 }
 
-function textOf(part: z.infer<typeof payload>): string {
-  if (part?.encoding === 'base64') return Buffer.from(part.text, 'base64').toString();
-  return (
-    part?.text || String(new URLSearchParams(part?.params.map(({ name, value }): [string, string] => [name, value])))
+function textOf(part: Payload): string {
+  if (part === undefined) return '';
+  const { mimeType, encoding, params } = part;
+  const body = part.text ?? '';
+  if (body === '') return String(new URLSearchParams(params.map(({ name, value }): [string, string] => [name, value])));
+  if (typeof body === 'string') return encoding === 'base64' ? Buffer.from(body, 'base64').toString() : body;
+  return mimeType.includes('urlencoded') ? String(formOf(body)) : JSON.stringify(body);
+}
+
+/** There was a body, and the recorder has left it out or has put it into another file. */
+const isMissing = (part: Payload): boolean =>
+  part !== undefined && (part.size > 0 || part._file !== '') && textOf(part) === '';
+
+function missingBodiesNote(entries: readonly Entry[]): readonly string[] {
+  const lacking = entries.filter(
+    (entry) => isWrite(entry) && [entry.request.postData, entry.response.content].some(isMissing),
   );
+  if (lacking.length === 0) return [];
+  return [
+    `the file lacks bodies of ${lacking.length} of its writes, so ids and values in them were not read: record it again, with the content embedded`,
+  ];
 }
 
 function exchangeOf(entry: Entry): Exchange {
@@ -97,6 +135,9 @@ export function harRecording(all: readonly unknown[], wanted: string | undefined
   return parsed({
     exchanges: exchanges.map(exchangeOf),
     mayBePersonal: true,
-    notes: notes.flatMap(([count, what]) => (count === 0 ? [] : `left out (${count}): ${what}`)),
+    notes: [
+      ...missingBodiesNote(exchanges),
+      ...notes.flatMap(([count, what]) => (count === 0 ? [] : `left out (${count}): ${what}`)),
+    ],
   });
 }

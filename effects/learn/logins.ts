@@ -7,8 +7,8 @@ export const PASSWORD = /pass(w|phrase|code|\d*$)|pwd|(^|[_-])pw\d*$/i;
 /** Who logs in, how, and where to go next. */
 const HARMLESS_FIELD =
   /^(user|login|identifier|(user|first|last|full|display)?.?name|e.?mail(.?address)?|(grant.?|response.?)?type|scope|role|remember.*|locale|lang(uage)?|next|(redirect|return).?(to|ur[il])?|submit|commit|action|method|jsonrpc)$/i;
-/** The later steps of a login. */
-const PROVES = /(^|[/_-])(o?auth2?|[2m]fa|t?otp|two.?factor|sso)([/_-]|$)/i;
+/** The later steps of a login. A `pre-auth` is of a card. */
+const PROVES = /(^|\/|(?<!\bpre)[_-])(o?auth2?|[2m]fa|t?otp|two.?factor|sso)([/_-]|$)/i;
 const SHOPS = new RegExp(`${MAKES.source}|cart|basket|order|item`, 'i');
 
 export const isHarmless = (field: string, text: string): boolean =>

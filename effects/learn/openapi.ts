@@ -4,42 +4,31 @@ import { filledText, isObject, leavesOf, pointedAt, withField } from '../../io/v
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { formOf } from '../drivers/client.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
-import { AMOUNT, numberFor, textFor } from './leaves.ts';
+import { type IdFields, idFieldsIn } from './id-fields.ts';
+import { AMOUNT } from './leaves.ts';
+import { has, isLater, type Node, type Operation, parentOf, shapeOf, stepsBefore } from './operations.ts';
+import { listOf, Schemas } from './schemas.ts';
 import {
   ABORTS,
   COMMITS,
+  HOLDS,
   LOGS_IN,
   lastWord,
   MAKES,
   nounOf,
   objectOf,
   REGISTERS,
-  STANDS,
   UNDOES,
   WEBHOOK,
 } from './words.ts';
 
-type Node = Readonly<Record<string, unknown>>;
-
-interface Operation {
-  readonly method: string;
-  readonly path: string;
-  /** The path of its server. */
-  readonly base: string;
-  readonly node: Node;
-  readonly parameters: readonly Node[];
+/** A request names what an earlier one has made, outside its path. */
+interface Link extends IdFields {
+  readonly earlier: Operation;
+  readonly later: Operation;
 }
 
 const MAX_ACTIONS = 6;
-const MAX_DEPTH = 5;
-const MAX_MEMBERS = 40;
-/** Of one sample. Schemas that refer to each other have more paths than anybody can follow. */
-const MAX_OBJECTS = 100;
-
-const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-const parentOf = (path: string): string => path.replace(/\/[^/]*\/?$/, '');
-const shapeOf = (path: string): string => path.replace(/\{[^}]*\}/g, '{}').replace(/\/$/, '');
-const has = (words: RegExp) => (operation: Operation) => words.test(lastWord(operation.path));
 
 /** The servers of an operation replace those of its path, and those the document's. */
 function baseOf(document: Node, ...inner: readonly Node[]): string {
@@ -52,14 +41,14 @@ function baseOf(document: Node, ...inner: readonly Node[]): string {
 export function openApiRecording(document: Node): Parsed<Recording> {
   const api = new Api(document);
   const writes = api.operations.filter(({ method, path }) => method !== 'GET' && !WEBHOOK.test(path));
-  const open = writes.filter((each) => !api.logsIn(each));
+  const open = writes.filter((each) => !api.logsIn(each) && !api.grantsAccess(each));
   if (open.length === 0)
     return refused(
       '/paths',
       'It has no operation that writes.',
       'If its paths are in other files, bundle them into one.',
     );
-  const telling = [MAKES, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) => open.filter(has(words)));
+  const telling = [MAKES, HOLDS, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) => open.filter(has(words)));
   const posts = [...new Set(telling)].filter(({ method }) => method === 'POST');
   const deletes = open.filter(
     ({ method, path }) => method === 'DELETE' && posts.some((each) => each.path === parentOf(path)),
@@ -74,7 +63,9 @@ export function openApiRecording(document: Node): Parsed<Recording> {
     notes: [
       "the values and the order of the requests are made up from the document's examples and schemas",
       ...(left.length === 0 ? [] : [`left out (${left.length}): ${someOf(left)}`]),
-      ...(api.unresolved.length === 0 ? [] : [`these references were not followed: ${someOf(api.unresolved)}`]),
+      ...(api.schemas.unresolved.length === 0
+        ? []
+        : [`these references were not followed: ${someOf(api.schemas.unresolved)}`]),
     ],
   });
 }
@@ -83,27 +74,27 @@ class Api {
   readonly operations: readonly Operation[];
   readonly exchanges: Exchange[] = [];
   readonly sent = new Set<Operation>();
-  readonly unresolved: string[] = [];
+  readonly schemas: Schemas;
   private readonly document: Node;
   /** The ids of the present order, by the operation that has made each. */
   private readonly ids = new Map<Operation, string>();
   private readonly pathValues = new Map<string, string>();
+  private links: readonly Link[] = [];
   /** The last amount of the present order. */
   private amount: unknown = Infinity;
-  /** The schemas of the objects in the present sample. */
-  private readonly expanded: Node[] = [];
   private orderBegins = 0;
   private token = 'made-up-token';
 
   constructor(document: Node) {
     this.document = document;
-    this.operations = Object.entries(this.node(document.paths)).flatMap(([path, written]) => {
-      const item = path.startsWith('/') ? this.node(written) : {};
+    this.schemas = new Schemas(document, () => this.exchanges.length);
+    this.operations = Object.entries(this.schemas.node(document.paths)).flatMap(([path, written]) => {
+      const item = path.startsWith('/') ? this.schemas.node(written) : {};
       return ['post', 'put', 'patch', 'delete', 'get']
         .filter((method) => isObject(item[method]))
         .map((method) => {
-          const node = this.node(item[method]);
-          const all = [item, node].flatMap((each) => listOf(each.parameters)).map((each) => this.node(each));
+          const node = this.schemas.node(item[method]);
+          const all = [item, node].flatMap((each) => listOf(each.parameters)).map((each) => this.schemas.node(each));
           const parameters = [...new Map(all.map((each) => [`${each.in} ${each.name}`, each])).values()];
           return { method: method.toUpperCase(), path, base: baseOf(document, node, item), node, parameters };
         });
@@ -113,10 +104,25 @@ class Api {
   /** `/auth` may also authorize a card, and `/sessions` begin a checkout. */
   logsIn(operation: Operation): boolean {
     if (!has(LOGS_IN)(operation)) return false;
-    const fields = leavesOf(this.sample(this.bodyOf(operation)[1], '', true))
+    const fields = this.fieldsOf(operation)
       .map(([name]) => name)
       .join();
     return /passw|secret/i.test(fields) || !(AMOUNT.test(fields) || /card|iban|\bpan\b/i.test(fields));
+  }
+
+  /** The `/authorize` of OAuth holds nothing. */
+  grantsAccess(operation: Operation): boolean {
+    const names = [operation.path, ...this.fieldsOf(operation).map(([name]) => name)].join();
+    return has(HOLDS)(operation) && /oauth|oidc|openid|(response|grant).?type|redirect.?uri|\bscope\b/i.test(names);
+  }
+
+  /** Those of its body, its form and its query, with their examples. */
+  private fieldsOf(operation: Operation): ReturnType<typeof leavesOf> {
+    const named = operation.parameters.filter((each) => each.in === 'query' || each.in === 'formData');
+    const examples = named.map(
+      (each) => [String(each.name), this.schemas.sample(each, String(each.name), true)] as const,
+    );
+    return [...leavesOf(this.schemas.sample(this.bodyOf(operation)[1], '', true)), ...examples];
   }
 
   logIn(): void {
@@ -131,18 +137,41 @@ class Api {
     this.ids.clear();
     this.amount = Infinity;
     this.orderBegins = this.exchanges.length;
-    const isLater = has(UNDOES)(operation) || has(COMMITS)(operation);
+    const needsMaker = (has(UNDOES)(operation) || has(COMMITS)(operation)) && operation.path.includes('{');
     const thingOf = ({ path }: Operation) =>
       (path.endsWith('}') ? this.makerAt(parentOf(path))?.path : undefined) ?? parentOf(path);
     const siblings = this.operations.filter(
       (each) => each !== operation && each.method === 'POST' && thingOf(each) === thingOf(operation),
     );
-    const maker =
-      isLater && operation.path.includes('{') ? (siblings.find(has(MAKES)) ?? siblings.find(has(COMMITS))) : undefined;
-    for (const each of maker === undefined ? [operation] : [maker, operation]) this.send(each);
+    const makerWords = [MAKES, has(COMMITS)(operation) ? HOLDS : COMMITS, COMMITS];
+    const [maker] = needsMaker ? makerWords.flatMap((words) => siblings.filter(has(words))) : [];
+    const chain = maker === undefined ? this.chainTo(operation) : [maker, operation];
+    this.links = maker === undefined ? chain.flatMap((each, index) => this.linkOf(each, chain.slice(0, index))) : [];
+    for (const each of chain) this.send(each);
     if (has(UNDOES)(operation) || has(ABORTS)(operation)) return;
     const read = this.at('GET', `${operation.path}/{}`) ?? this.at('GET', parentOf(operation.path));
     if (read?.path.includes('{') === true) this.send(read);
+  }
+
+  /** The operation, after those that it must follow although its path does not say so. */
+  private chainTo(operation: Operation): readonly Operation[] {
+    const steps = stepsBefore(
+      operation,
+      this.operations.filter((each) => !this.grantsAccess(each)),
+    );
+    const namesItsMaker = this.fieldsOf(operation).some(([name]) => this.makerOfField(name, operation));
+    const follows = steps.some(has(HOLDS)) || this.linkOf(operation, steps).length > 0;
+    return follows && !namesItsMaker ? [...steps, operation] : [operation];
+  }
+
+  /** At most one: to the last of the steps whose response shows the id, or else to the first. */
+  private linkOf(later: Operation, steps: readonly Operation[]): readonly Link[] {
+    const clientsOwn = steps.slice(0, 1).flatMap((first) => this.fieldsOf(first));
+    const links = steps.flatMap((earlier) => {
+      const fields = idFieldsIn(this.fieldsOf(later), clientsOwn, leavesOf(this.successOf(earlier)[1]));
+      return fields === undefined ? [] : { ...fields, earlier, later };
+    });
+    return [links.findLast(({ given }) => given !== undefined) ?? links[0] ?? []].flat();
   }
 
   private at(method: string, path: string): Operation | undefined {
@@ -151,7 +180,6 @@ class Api {
 
   /** What makes the things of a collection. If the path is a verb, as `/capture_intent` is, that is one beside it. */
   private makerAt(path: string): Operation | undefined {
-    const isLater = (word: string) => [COMMITS, UNDOES, ABORTS].some((words) => words.test(word));
     const beside = this.operations.filter(
       (each) => each.method === 'POST' && parentOf(each.path) === parentOf(path) && !isLater(lastWord(each.path)),
     );
@@ -179,10 +207,21 @@ class Api {
     const id = `made-up-${this.exchanges.length}-${this.ids.size}`;
     this.ids.set(operation, id);
     this.sent.add(operation);
-    const exampleOf = (parameter: Node) => String(this.sample(parameter, String(parameter.name), true));
+    const link = this.links.find(({ later }) => later === operation);
+    const linkedId = link && this.ids.get(link.earlier);
+    const isLinked = ({ name }: Node) => name === link?.sent;
+    const exampleOf = (each: Node) =>
+      String(isLinked(each) ? linkedId : this.schemas.sample(each, String(each.name), true));
+    const withLinkedId = (json: unknown) =>
+      link && leavesOf(json).some(([name]) => isLinked({ name }))
+        ? withField(json, link.sent.split('.'), linkedId)
+        : json;
     const given = (place: string) =>
       parameters
-        .filter((each) => each.in === place && (each.required === true || /idempoten/i.test(String(each.name))))
+        .filter(
+          (each) =>
+            each.in === place && (each.required === true || isLinked(each) || /idempoten/i.test(String(each.name))),
+        )
         .map((each): [string, string] => [
           place === 'header' ? String(each.name).toLowerCase() : String(each.name),
           exampleOf(each),
@@ -196,7 +235,7 @@ class Api {
     const json =
       fields.length > 0
         ? Object.fromEntries(fields)
-        : media && this.bounded(this.linked(this.sample(media, '', true), operation), operation);
+        : media && this.bounded(withLinkedId(this.linked(this.schemas.sample(media, '', true), operation)), operation);
     const isForm = fields.length > 0 || /form/.test(type);
     const body = json === undefined ? '' : isForm ? String(formOf(json)) : JSON.stringify(json);
     const sentIn = (place: string) => [
@@ -234,40 +273,41 @@ class Api {
         ([each, is]) => AMOUNT.test(each) && !/\b\d+\b/.test(each) && is !== true && Number(is) > 0,
       ) ?? [];
     if (name === undefined) return json;
-    if ([UNDOES, COMMITS, ABORTS].some((words) => has(words)(operation)) && Number(value) > Number(this.amount))
+    if (isLater(lastWord(operation.path)) && Number(value) > Number(this.amount))
       return withField(json, name.split('.'), typeof value === 'string' ? String(this.amount) : Number(this.amount));
     this.amount = value;
     return json;
   }
 
   private bodyOf({ node, parameters }: Operation): readonly [type: string, media: Node | undefined] {
-    return this.mediaOf(node.requestBody ?? parameters.find((each) => each.in === 'body'));
+    return this.schemas.mediaOf(node.requestBody ?? parameters.find((each) => each.in === 'body'));
   }
 
   /** A member such as `cartId` names a thing that another operation makes. */
   private linked(json: unknown, operation: Operation): unknown {
     if (!isObject(json) || Array.isArray(json)) return json;
-    const makerOf = (name: string) =>
-      this.operations.find(
-        (each) =>
-          each !== operation &&
-          each.method === 'POST' &&
-          !each.path.includes('{') &&
-          nounOf(lastWord(each.path)) === nounOf(name),
-      );
     return Object.fromEntries(
       Object.entries(json).map(([name, value]) => {
-        const maker = isObject(value) ? undefined : makerOf(name);
+        const maker = isObject(value) ? undefined : this.makerOfField(name, operation);
         return [name, (maker && this.idIn(maker.path)) ?? value];
       }),
     );
   }
 
-  private answerOf(operation: Operation, id: string): Exchange['answer'] {
-    const responses = this.node(operation.node.responses);
+  private makerOfField(name: string, operation: Operation): Operation | undefined {
+    const posts = this.operations.filter((each) => each !== operation && each.method === 'POST');
+    return posts.find(({ path }) => !path.includes('{') && nounOf(lastWord(path)) === nounOf(name));
+  }
+
+  private successOf(operation: Operation): readonly [code: string, sample: unknown] {
+    const responses = this.schemas.node(operation.node.responses);
     const code = Object.keys(responses).find((each) => each.startsWith('2')) ?? 'default';
-    const [, media] = this.mediaOf(responses[code]);
-    const sample = this.sample(media?.schema, '', false) ?? this.sample(media, '', false);
+    const [, media] = this.schemas.mediaOf(responses[code]);
+    return [code, this.schemas.sample(media?.schema, '', false) ?? this.schemas.sample(media, '', false)];
+  }
+
+  private answerOf(operation: Operation, id: string): Exchange['answer'] {
+    const [code, sample] = this.successOf(operation);
     const below = this.operations
       .find(({ path }) => path.startsWith(`${operation.path}/{`))
       ?.path.slice(operation.path.length);
@@ -279,6 +319,7 @@ class Api {
     if (isLogin && code === '204') return { status: 204, json: undefined, text: '' };
     const wanted = isLogin ? [/access/i, /token|jwt/i] : [/^id$/, /^[^.]*(id|reference)$/i, /\.id$/];
     const name =
+      this.links.find(({ earlier }) => earlier === operation)?.given ??
       names.find((each) => parameter?.endsWith(each.toLowerCase())) ??
       wanted.flatMap((pattern) => names.filter((each) => pattern.test(each)))[0] ??
       (isLogin ? 'token' : 'id');
@@ -291,11 +332,11 @@ class Api {
     { security = this.document.security }: Node,
     wanted: string,
   ): readonly (readonly [string, string])[] {
-    const schemes = this.node(
+    const schemes = this.schemas.node(
       this.document.securityDefinitions ?? pointedAt(this.document, '/components/securitySchemes'),
     );
-    return Object.keys(this.node(listOf(security)[0])).flatMap((each) => {
-      const { type, scheme, name, in: place } = this.node(schemes[each]);
+    return Object.keys(this.schemas.node(listOf(security)[0])).flatMap((each) => {
+      const { type, scheme, name, in: place } = this.schemas.node(schemes[each]);
       if (wanted !== (type === 'apiKey' ? place : 'header')) return [];
       if (type === 'apiKey')
         return [[place === 'header' ? String(name).toLowerCase() : String(name), this.token] as const];
@@ -303,79 +344,5 @@ class Api {
         ['authorization', /^basic$/i.test(String(scheme ?? type)) ? 'Basic made-up-login' : `Bearer ${this.token}`],
       ];
     });
-  }
-
-  /** The content type of a body or a response, and the node with its schema and examples. */
-  private mediaOf(written: unknown): readonly [type: string, media: Node | undefined] {
-    const node = this.node(written);
-    const content = this.node(node.content);
-    const type = Object.keys(content).find((each) => each.includes('json')) ?? Object.keys(content)[0];
-    return type === undefined ? ['', node.schema === undefined ? undefined : node] : [type, this.node(content[type])];
-  }
-
-  /** A value for a schema, a parameter or a media type. A request has only the members that it must have, if it names any. */
-  private sample(written: unknown, name: string, isRequest: boolean, above: readonly Node[] = []): unknown {
-    const node = this.node(written);
-    if (above.length === 0) this.expanded.length = 0;
-    if (
-      written === undefined ||
-      above.includes(node) ||
-      above.filter((each) => each.properties).length > (isRequest ? MAX_DEPTH : 1)
-    )
-      return undefined;
-    const inner = (each: unknown, member = name) => this.sample(each, member, isRequest, [...above, node]);
-    const [first] = Object.values(isObject(node.examples) ? node.examples : {});
-    const example = node.example ?? (Array.isArray(node.examples) ? first : this.node(first).value);
-    const words = listOf(node.enum);
-    const stated =
-      words.find((word) => !isRequest && STANDS.test(String(word))) ??
-      example ??
-      node.const ??
-      node.default ??
-      words[0];
-    if (stated !== undefined) return JSON.parse(JSON.stringify(stated));
-    const type = [node.type].flat().find((each) => each !== 'null');
-    const required = listOf(node.required);
-    if (node.properties !== undefined || node.allOf !== undefined) {
-      if (this.expanded.push(node) > MAX_OBJECTS) return undefined;
-      /** Further down, a kind of object that the sample has already is left out where it may be. */
-      const isSpare = (member: string, each: unknown) =>
-        above.some(({ properties }) => properties) &&
-        !required.includes(member) &&
-        this.expanded.includes(this.node(each));
-      const members = Object.entries(this.node(node.properties))
-        .filter(
-          ([member, each]) =>
-            !isRequest || (this.node(each).readOnly !== true && (required.length === 0 || required.includes(member))),
-        )
-        .slice(0, isRequest ? MAX_MEMBERS : undefined)
-        .map(([member, each]) => [member, isSpare(member, each) ? undefined : inner(each, member)]);
-      const parts = listOf(node.allOf).map((each) => inner(each));
-      return parts.find((each) => !isObject(each)) ?? Object.assign({}, ...parts, Object.fromEntries(members));
-    }
-    const choice = node.schema ?? listOf(node.oneOf ?? node.anyOf)[0];
-    if (choice !== undefined) return inner(choice);
-    if (type === 'array') {
-      const item = inner(node.items);
-      return item === undefined && above.filter(({ properties }) => properties).length > 1
-        ? undefined
-        : [item].filter((each) => each !== undefined);
-    }
-    if (type === 'integer' || type === 'number') return numberFor(node, name);
-    if (type === 'object' || type === 'boolean') return type === 'object' ? {} : false;
-    if (node.format === 'uuid') return `00000000-0000-4000-8000-${String(this.exchanges.length).padStart(12, '0')}`;
-    return textFor(node, name);
-  }
-
-  /** Follows local references. Whatever is no object counts as an empty one. */
-  private node(written: unknown, hops = 0): Node {
-    if (!isObject(written)) return {};
-    const { $ref } = written;
-    if (typeof $ref !== 'string') return written;
-    const target = $ref.startsWith('#')
-      ? pointedAt(this.document, $ref.slice(1).replace(/%7B/gi, '{').replace(/%7D/gi, '}'))
-      : undefined;
-    if (target === undefined) this.unresolved.push($ref.replace(/^.*@|\?[^#]*/g, ''));
-    return hops < MAX_DEPTH ? this.node(target, hops + 1) : {};
   }
 }

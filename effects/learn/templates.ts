@@ -23,6 +23,7 @@ export interface Template {
   readonly isWrite: boolean;
   /** It has the method of a write, and by its route only asks for something. */
   readonly isLookup: boolean;
+  readonly isLogin: boolean;
   /** The file has an action of its name. */
   readonly isNamed: boolean;
   readonly hasEffect: boolean;

@@ -2,7 +2,7 @@
 import { pointedAt } from '../../io/values.ts';
 
 export const COMMITS = /capture|commit|confirm|settle/i;
-export const ABORTS = /cancel|void|abort|release/i;
+export const ABORTS = /cancel|void|abort|release|roll.?back|unfreeze/i;
 export const UNDOES = /refund|revers|revoke|undo|delete|remove|unbook|restock/i;
 export const READS = /^(get|list|read|find|search|lookup|check(?!out))|token$|login$|search$|completions$/i;
 
@@ -10,6 +10,9 @@ export const READS = /^(get|list|read|find|search|lookup|check(?!out))|token$|lo
 export const PAYS =
   /pay(?!ment.?(method|source|option|link))|charge|checkout|purchase|buy|sale|transfer|top.?up|debit/i;
 export const MAKES = new RegExp(`${PAYS.source}|booking|^book$|reserv|redeem|withdraw|deposit|subscri|place`, 'i');
+/** Requests that only hold something until a commit or an abort. The `/authorize` of OAuth has such a name too. */
+export const HOLDS =
+  /^(create[_-]?)?((pre[_-]?)?authori[sz](e|ations?)|pre[_-]?auths?|holds?|try|prepare|freeze)([_-]\w+)?$/i;
 /** Messages, of which an order may get several. */
 export const MAILS = /mail|message|send|notif|sms|receipt/i;
 

@@ -3,16 +3,7 @@ import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { Places } from '../../../effects/learn/places.ts';
 import { Substrings } from '../../../effects/learn/text-index.ts';
-import { EFFECTS, type EffectsFile } from '../../../runs/roles.ts';
-
-const NO_SERVER = { command: [], here: '.', isContained: false, variables: [], upstreams: {}, serve: undefined };
-
-async function draftOf(document: object): Promise<EffectsFile> {
-  const recording = EFFECTS.recordingIn(Buffer.from(JSON.stringify(document)), undefined);
-  const draft = recording.ok ? await EFFECTS.learnServer({ ...NO_SERVER, recording: recording.value }) : recording;
-  if (!draft.ok) throw new Error(JSON.stringify(draft.problems));
-  return draft.value;
-}
+import { draftOf } from './drafted.ts';
 
 const json = (value: object) => ({ mimeType: 'application/json', text: JSON.stringify(value) });
 const post = (path: string, body: object, response: object = {}) => ({

@@ -1,0 +1,41 @@
+/** Where a request such as `POST /capture`, whose path has no parameter, names the thing that an earlier request has made. */
+import { wordsOfName } from './words.ts';
+
+type Leaves = readonly (readonly [name: string, example: unknown])[];
+
+/** The dotted names of one id: in the later request, and in the response that gives it if the document shows that. */
+export interface IdFields {
+  readonly sent: string;
+  readonly given: string | undefined;
+}
+
+const NAMES_AN_ID = /\b(id|xid|uuid|ref|reference|token|code|number)$/;
+/** It names a party or the request itself, or is no id at all. */
+const NAMES_ANOTHER =
+  /\b(merchant|account|customer|user|client|terminal|store|shop|tenant|app|request|trace|correlation|idempotency|currency|reason|status|card|access)\b/;
+const NAMES_AN_ORDER =
+  /^(id|ref|reference)$|\b(auth\w*|transaction|txn?|payment|charge|hold|reservation|booking|branch|original|parent|psp)\b/;
+
+const IN_A_LIST = /(^|\.)\d+(\.|$)/;
+
+const lastNameOf = (name: string): string => wordsOfName(name.split('.').at(-1) ?? '');
+
+/** `later` has the fields of that request, `first` those of the order's first request, and `response` those of an earlier response. */
+export function idFieldsIn(later: Leaves, first: Leaves, response: Leaves): IdFields | undefined {
+  /** A field of both requests is the client's own name for the order. */
+  const isClientsOwn = (name: string) => first.some(([each]) => each === name);
+  const mayBeId = (name: string) => NAMES_AN_ID.test(lastNameOf(name)) || NAMES_AN_ORDER.test(lastNameOf(name));
+  const idsIn = (leaves: Leaves) =>
+    leaves.filter(([name]) => mayBeId(name) && !NAMES_ANOTHER.test(wordsOfName(name)) && !IN_A_LIST.test(name));
+  const candidates = idsIn(later).filter(([name]) => !isClientsOwn(name));
+  const pairs = candidates.flatMap(([sent, example]) =>
+    idsIn(response).map(([given, shown]) => ({ sent, given, hasSameExample: example === shown })),
+  );
+  const pair =
+    pairs.find(({ hasSameExample }) => hasSameExample) ??
+    pairs.find(({ sent, given }) => lastNameOf(sent) === lastNameOf(given));
+  if (pair !== undefined) return { sent: pair.sent, given: pair.given };
+  const isIdOfOrder = (name: string) => NAMES_AN_ID.test(lastNameOf(name)) && NAMES_AN_ORDER.test(wordsOfName(name));
+  const [sent] = candidates.find(([name]) => isIdOfOrder(name)) ?? [];
+  return sent === undefined ? undefined : { sent, given: undefined };
+}
