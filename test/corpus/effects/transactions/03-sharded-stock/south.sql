@@ -1,0 +1,3 @@
+CREATE TABLE stock (sku varchar(64) PRIMARY KEY, quantity integer NOT NULL);
+CREATE TABLE moves (id varchar(128) PRIMARY KEY, sku varchar(64) NOT NULL, quantity integer NOT NULL);
+INSERT INTO stock VALUES ('bolt', 100);
