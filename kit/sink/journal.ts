@@ -54,8 +54,8 @@ interface About {
   readonly sinkId: string;
   /** Absent in a journal of a release that kept none. */
   readonly hasClaims?: true;
-  /** The identity of the log in which this journal has claimed its sink's id, or has begun to. */
-  readonly claimedLog?: string | undefined;
+  /** The identities of the logs in which this journal has claimed its sink's id, or has begun to. */
+  readonly claimedLogs?: readonly string[];
 }
 
 const FORMAT = { format: 'composite-finality/sink-journal', version: 1 } as const;
@@ -114,12 +114,12 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
     for (const owed of this.owed.values()) this.noteOwed(owed);
   }
 
-  get claimedLog(): string | undefined {
-    return this.about.get('journal')?.claimedLog;
+  get claimedLogs(): readonly string[] {
+    return this.about.get('journal')?.claimedLogs ?? [];
   }
 
-  set claimedLog(claimedLog: string | undefined) {
-    this.about.set('journal', { ...(this.about.get('journal') as About), claimedLog });
+  set claimedLogs(claimedLogs: readonly string[]) {
+    this.about.set('journal', { ...(this.about.get('journal') as About), claimedLogs });
   }
 
   /** Runs `work` with all that is known about the subject, and about the promise that its child has. */

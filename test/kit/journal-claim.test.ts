@@ -2,11 +2,15 @@
 import { expect, test, vi } from 'vitest';
 import type { Row, SinkOptions } from '../../kit/sink/index.ts';
 import { claimRegisterOf } from '../../kit/sink/journal-claim.ts';
-import { MemoryLog, SINK_ID, storeOver } from './parties.ts';
+import { MemoryLog, ped, SINK_ID, storeOver } from './parties.ts';
 import { scene } from './scene.ts';
 
 const CLAIM = claimRegisterOf(SINK_ID).compositeId;
 const REFUSED = { data: { kind: 'indefinite', reasonCode: 'ANOTHER_JOURNAL' } };
+
+const nextChild = ped();
+/** The first one is that of each scene. */
+nextChild();
 
 const replica = (log: SinkOptions['log'], rows = new Map<string, Row>()) => scene(() => ({ log }), rows);
 
@@ -16,6 +20,14 @@ async function claimedLog(rows = new Map<string, Row>()): Promise<MemoryLog> {
   await first.prepared();
   await first.sink.close();
   return log;
+}
+
+/** Whether a sink that is started with this log and this journal promises a new child. */
+async function promisesWith(log: SinkOptions['log'], rows: Map<string, Row>): Promise<boolean> {
+  const { sink, prepared } = await replica(log, rows);
+  const [outcome] = await Promise.allSettled([prepared(nextChild())]);
+  await sink.close();
+  return outcome.status === 'fulfilled';
 }
 
 test('a second journal reserves nothing, and an operator is told at its start', async () => {
@@ -78,4 +90,30 @@ test('a log that serves only its composites keeps working, with a warning', asyn
     register.compositeId === CLAIM ? Promise.reject(new Error('no such composite')) : log.read(register);
   await (await scene(() => ({ log: { read, write: log.write }, warn }))).prepared();
   expect(warn.mock.lastCall?.[0]).toBe('a second journal of this sink would not be noticed');
+});
+
+test('a journal that was given another log for a while goes on with its own', async () => {
+  const rows = new Map<string, Row>();
+  const [own, empty] = ['own', 'empty'].map((identity) => Object.assign(new MemoryLog(), { identity }));
+  for (const log of [own, empty, own]) expect(await promisesWith(log as MemoryLog, rows)).toBe(true);
+  expect(await promisesWith(empty as MemoryLog, new Map())).toBe(false);
+});
+
+test('a journal goes on with a log in this process that has begun to name itself', async () => {
+  const rows = new Map<string, Row>();
+  const log = Object.assign(await claimedLog(rows), { identity: 'named' });
+  expect(await promisesWith(log, rows)).toBe(true);
+});
+
+test('a second journal that a flaky log has let through is noticed at a later prepare', async () => {
+  const log = await claimedLog();
+  let isFlaky = true;
+  const read: typeof log.read = (register) =>
+    isFlaky && register.compositeId === CLAIM ? Promise.reject(new Error('connection reset')) : log.read(register);
+  const { prepared, alerts } = await replica({ read, write: log.write });
+  await prepared();
+  isFlaky = false;
+  await prepared().catch(() => {});
+  await vi.waitFor(() => expect(alerts).toMatchObject([{ reasonCode: 'ANOTHER_JOURNAL' }]));
+  await expect(prepared()).rejects.toMatchObject(REFUSED);
 });
