@@ -2,6 +2,7 @@
 import { type Held, type Register, valueIn } from '../contract/decision-log.ts';
 import { ERROR_CODES } from '../contract/errors.ts';
 import { Slots } from '../slots.ts';
+import type { Clock } from './clock.ts';
 import { type Journal, registerKey } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
@@ -17,8 +18,10 @@ export interface LogAnswer {
 
 /** Each due promise asks the log, so after a pause thousands may do so at once. */
 export const MOST_OPEN_CALLS = 64;
+/** A call that fails within this share of the timeout, as on a broken connection, keeps nobody waiting for long. */
+const QUICK_SHARE = 0.1;
 
-export class LogClient extends Part<{ readonly outside: Outside; readonly journal: Journal }> {
+export class LogClient extends Part<{ readonly outside: Outside; readonly journal: Journal; readonly clock: Clock }> {
   private readonly slots = new Slots(MOST_OPEN_CALLS);
   private answers = 0;
   /** Whether the last call has brought no answer that could be used. */
@@ -100,16 +103,17 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
 
   /** An error is returned, not thrown: it is one of the normal answers. */
   private async ask(method: string, params: Register): Promise<LogAnswer | Error> {
-    const { outside } = this.sink;
+    const { outside, clock } = this.sink;
     if (!this.slots.tryTake() && !(await this.slots.wait())) return new Error('the log is silent');
-    const answersBefore = this.answers;
+    const [answersBefore, began] = [this.answers, clock.now()];
     try {
       const answer = Object(await outside.inTime(outside.askLog(method, params)));
       this.answers++;
       return answer;
     } catch (error) {
-      /** If the log has answered nobody meanwhile, those who wait would only learn the same, and much later. */
-      if (this.answers === answersBefore) this.slots.turnAwayWaiting();
+      const wasQuick = clock.now() - began < (outside.timeoutMs ?? 0) * QUICK_SHARE;
+      /** If the log has long answered nobody, those who wait would only learn the same, and much later. */
+      if (!wasQuick && this.answers === answersBefore) this.slots.turnAwayWaiting();
       outside.warn(`${method} failed`, error, { compositeId: params.compositeId });
       return error instanceof Error ? error : new Error(String(error));
     } finally {

@@ -130,6 +130,18 @@ test('300 promises that are due during a pause of the log have 64 calls open, an
   expect([calls.most, provider.held.size]).toEqual([64, 0]);
 });
 
+test('one broken connection to the log puts one of 300 due promises into HOLD, and not all that wait', async () => {
+  const { prepared, issue, log, provider, alerts } = await started(() => ({}));
+  await Promise.all(Array.from({ length: 300 }, () => prepared(issue(1_000))));
+  const { read } = log;
+  const after = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+  log.read = vi
+    .fn<typeof read>((register) => after(50).then(() => read(register)))
+    .mockImplementationOnce(() => after(20).then(() => Promise.reject(new Error('connection reset'))));
+  await pass(5_000);
+  expect([alerts.length, provider.held.size]).toEqual([1, 0]);
+});
+
 test('commits that come faster than a silent provider lets them end do not put off a stop', async () => {
   const { sink, prepared, commit } = await started(() => ({ post: silent, lookUp: silent }));
   const child = await prepared();
