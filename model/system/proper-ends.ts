@@ -20,6 +20,16 @@ const isFinal = (node: AnyStateNode, active: readonly AnyStateNode[]): boolean =
   return children.some(({ type }) => type === 'final');
 };
 
+/** Whether a node is at one of the listed ends. Each region of a parallel state must be, unless it is final or has no states. */
+function isAtEnd(node: AnyStateNode, active: readonly AnyStateNode[], ends: readonly string[]): boolean {
+  if (ends.includes(node.path.join('.'))) return true;
+  const children = active.filter(({ parent }) => parent === node);
+  const hasEnded = (child: AnyStateNode): boolean => isAtEnd(child, active, ends);
+  const isOver = (region: AnyStateNode): boolean =>
+    hasEnded(region) || isFinal(region, active) || Object.keys(region.states).length === 0;
+  return children.some(hasEnded) && children.every(isOver);
+}
+
 /**
  * The rules for a role that does not list its ends. They go by the chart alone:
  * - A party has finished in a state that no transition leaves, except on a fault or `RESTART`.
@@ -92,8 +102,7 @@ export function endsOf(role: string, chart: Chart, ends: RoleDefinition['ends'],
     const active = activeBelow(root, value);
     if (isFinal(root, active)) return 'finished';
     if (ends === undefined) return usual.restOf(active);
-    const isListed = typeof ends !== 'function' && active.some(({ path }) => ends.includes(path.join('.')));
-    return isListed ? 'finished' : 'waiting';
+    return typeof ends !== 'function' && isAtEnd(root, active, ends) ? 'finished' : 'waiting';
   };
   return {
     restOf,

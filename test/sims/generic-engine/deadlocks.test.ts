@@ -104,6 +104,23 @@ test('`ends` lists the proper ends of a role, and refuses an unknown state', () 
   expect(() => checked(withEnds(['asknig']))).toThrow(/`ends` names the state "asknig".*"asking"/);
 });
 
+test('a party with parallel states is at one of its `ends` only if each region is', () => {
+  const machine = createMachine({
+    type: 'parallel',
+    states: {
+      order: {
+        initial: 'asking',
+        states: { asking: { entry: send('server', 'ASK'), on: { ANSWER: 'served' } }, served: {} },
+      },
+      payment: { initial: 'paid', states: { paid: {} } },
+      audit: { initial: 'over', states: { over: { type: 'final' } } },
+    },
+  });
+  const parallel = { ...roles, client: { machine, ends: ['order.served', 'payment.paid'] } };
+  expect(waitingIn({ roles: parallel })).toBeUndefined();
+  expect(waitingIn({ roles: parallel, network: { loses: true } })).toEqual([expect.stringContaining('order.asking')]);
+});
+
 test('a machine without states needs a condition in `ends`', () => {
   const counter = createMachine({
     context: { count: 0 },
