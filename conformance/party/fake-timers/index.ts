@@ -63,7 +63,7 @@ export function withFakeTimers(
         steps.waits = true;
       },
     };
-    const party = await steps.run(() => create(host));
+    const party = await steps.created(() => create(host));
     if (typeof party !== 'object' || party === null)
       throw new TypeError(
         'the function given to withFakeTimers() must return an object, with methods such as message() and state()',

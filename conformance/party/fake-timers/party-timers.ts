@@ -64,6 +64,10 @@ export class PartyTimers {
     timer.func(...(timer.args ?? []));
   }
 
+  get hasPending(): boolean {
+    return this.pending().length > 0;
+  }
+
   /** Runs the oldest callback of `setImmediate`. Returns false if there is none. */
   runImmediate(): boolean {
     const immediate = this.pending().find((timer) => timer.immediate === true);

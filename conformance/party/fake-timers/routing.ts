@@ -10,6 +10,10 @@ import type { Clock } from '@sinonjs/fake-timers';
 
 type Callable = (...args: never[]) => unknown;
 
+interface Abortable {
+  readonly signal?: AbortSignal;
+}
+
 const TIMER_FUNCTIONS = [
   'setTimeout',
   'clearTimeout',
@@ -30,11 +34,14 @@ export function routeClocks(): void {
   for (const owner of [globalThis, timers])
     for (const name of TIMER_FUNCTIONS) route(owner, name, (clock) => clock[name]);
   route(promises, 'setTimeout', sleepOn);
+  route(promises, 'setInterval', ticksOn);
+  route(promises, 'setImmediate', nextTurnOn);
   route(
-    promises,
-    'setImmediate',
-    (clock) => (value?: unknown) => new Promise((resolve) => clock.setImmediate(() => resolve(value))),
+    promises.scheduler,
+    'wait',
+    (clock) => (ms: number, options?: Abortable) => sleepOn(clock)(ms, undefined, options),
   );
+  route(promises.scheduler, 'yield', nextTurnOn);
   route(AbortSignal, 'timeout', timeoutSignalOn);
   route(Date, 'now', (clock) => () => clock.now);
   route(Object.getPrototypeOf(performance), 'now', ({ performance: fake }) => fake.now);
@@ -44,13 +51,18 @@ export function routeClocks(): void {
   syncBuiltinESMExports();
 }
 
+/** The harness clears such timers on a party's clock when it handles a stray error of that party. A fake timer is a plain object. */
+const isRealTimer = (timer: unknown): boolean =>
+  typeof timer === 'object' && timer !== null && Object.getPrototypeOf(timer) !== Object.prototype;
+
 function route(owner: object, name: string, fakeOn: (clock: Clock) => Callable): void {
   const real: Callable = Reflect.get(owner, name);
   if (routers.has(real)) return;
   const router = new Proxy(real, {
     apply(target, self, args): unknown {
       const clock = running.getStore();
-      return Reflect.apply(clock === undefined ? target : fakeOn(clock), self, args);
+      const isReal = clock === undefined || (name.startsWith('clear') && isRealTimer(args[0]));
+      return Reflect.apply(isReal ? target : fakeOn(clock), self, args);
     },
   });
   routers.add(router);
@@ -70,14 +82,52 @@ function routeDate(): void {
   Date.prototype.constructor = router;
 }
 
-function sleepOn(clock: Clock): Callable {
-  return (ms: number, value?: unknown, { signal }: { readonly signal?: AbortSignal } = {}) =>
+function abortErrorOf(signal: AbortSignal | undefined): Error {
+  const error = new Error('The operation was aborted', { cause: signal?.reason });
+  return Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
+}
+
+function nextTurnOn(clock: Clock): Callable {
+  return (value?: unknown) => new Promise((resolve) => clock.setImmediate(() => resolve(value)));
+}
+
+/** As in Node.js, the interval runs on while the loop over it is busy, and no tick is lost. */
+function ticksOn(clock: Clock): Callable {
+  return async function* (ms: number, value?: unknown, { signal }: Abortable = {}): AsyncGenerator<unknown> {
+    let ticks = 0;
+    let wake = (): void => {};
+    const interval = clock.setInterval(() => {
+      ticks++;
+      wake();
+    }, ms);
+    const end = (): void => {
+      clock.clearInterval(interval);
+      signal?.removeEventListener('abort', end);
+      wake();
+    };
+    signal?.addEventListener('abort', end);
+    try {
+      while (signal?.aborted !== true) {
+        if (ticks === 0)
+          await new Promise<void>((resolve) => {
+            wake = resolve;
+          });
+        for (; ticks > 0; ticks--) yield value;
+      }
+      throw abortErrorOf(signal);
+    } finally {
+      end();
+    }
+  };
+}
+
+function sleepOn(clock: Clock): (ms: number, value?: unknown, options?: Abortable) => Promise<unknown> {
+  return (ms, value, { signal } = {}) =>
     new Promise((resolve, reject) => {
       const timer = clock.setTimeout(() => resolve(value), ms);
       const abort = (): void => {
         clock.clearTimeout(timer);
-        const error = new Error('The operation was aborted', { cause: signal?.reason });
-        reject(Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' }));
+        reject(abortErrorOf(signal));
       };
       if (signal?.aborted === true) abort();
       else signal?.addEventListener('abort', abort, { once: true });

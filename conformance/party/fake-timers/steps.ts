@@ -1,5 +1,5 @@
 /** Runs one event of a party until its code has nothing left to do but wait, and collects what it has done as a reaction. */
-import { breathe } from '../../../io/clock.ts';
+import { breathe, within } from '../../../io/clock.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
 import type { PartyReaction } from '../objects.ts';
 import { PartyPromises } from './party-promises.ts';
@@ -8,6 +8,9 @@ import { onClock, routeClocks } from './routing.ts';
 
 /** More callbacks of `setImmediate` in one step are taken for a loop that polls. */
 const MAX_IMMEDIATES = 1_000;
+
+/** While a party is being created, it is looked at so often. After so many looks with a timer running, it is taken to await that. */
+const CREATION = { lookMs: 10, mostLooks: 500 };
 
 /**
  * The steps of all parties take turns. Some libraries, such as Bluebird, run all their callbacks from one queue, and so would run
@@ -35,6 +38,17 @@ export class Steps {
   run<Result>(code: () => Result): Result {
     routeClocks();
     return onClock(this.timers.clock, code);
+  }
+
+  /** `create` may await real I/O and `setImmediate`. It cannot await a timer, since the harness fires none before the first step. */
+  async created<Party>(create: () => Party | Promise<Party>): Promise<Party> {
+    const creating = this.run(async () => ({ party: await create() }));
+    for (let looks = 0; looks < CREATION.mostLooks; looks += Number(this.timers.hasPending)) {
+      const made = await within(creating, CREATION.lookMs);
+      if (made !== undefined) return made.party;
+      await this.settle();
+    }
+    throw new Error('the function given to withFakeTimers() seems to await a timer: await it in start() instead');
   }
 
   take(react: () => unknown, stateOf: () => PartyReaction['state']): Promise<PartyReaction> {

@@ -1,13 +1,15 @@
 /** Code with timers and promises of its own, tested as a party through the shim. */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setInterval as every, scheduler, setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import {
   type FakeTimersHost,
   type FakeTimersOptions,
   type FakeTimersParty,
   withFakeTimers,
 } from '../../../conformance/party/fake-timers/index.ts';
+import { PartyTimers } from '../../../conformance/party/fake-timers/party-timers.ts';
+import { onClock } from '../../../conformance/party/fake-timers/routing.ts';
 import debounce from '../../../examples/parties/debounce.ts';
 import { createParty as createEditor } from '../../../examples/parties/editor.ts';
 import order from '../../../examples/parties/order.ts';
@@ -18,7 +20,7 @@ const GO = { event: { type: 'GO' } };
 const DONE = { type: 'DONE' };
 
 async function started(
-  create: (host: FakeTimersHost) => FakeTimersParty,
+  create: (host: FakeTimersHost) => FakeTimersParty | Promise<FakeTimersParty>,
   options: FakeTimersOptions = {},
   disk = new Map<string, unknown>(),
 ) {
@@ -83,6 +85,8 @@ describe('timers', () => {
   const WAITS: Readonly<Record<string, (then: () => void) => unknown>> = {
     setTimeout: (then) => setTimeout(then, 70),
     'node:timers/promises': (then) => sleep(70).then(then),
+    'scheduler.wait': (then) => scheduler.wait(70).then(then),
+    'the setInterval of node:timers/promises': (then) => every(70).next().then(then),
     'promisify(setTimeout)': (then) => promisify(setTimeout)(70).then(then),
     'AbortSignal.timeout': (then) => AbortSignal.timeout(70).addEventListener('abort', then),
     'a timer after immediates and ticks': (then) =>
@@ -98,6 +102,29 @@ describe('timers', () => {
   test('an interval starts anew each time that it fires', async () => {
     const { party } = await started(() => ({ start: () => setInterval(() => {}, 30) }));
     expect((await party.timer({ id: 'timer 1' })).timers).toEqual({ start: [{ id: 'timer 2', ms: 30 }], cancel: [] });
+  });
+
+  test('a loop over an interval gets each tick, and its signal cancels the interval', async () => {
+    const controller = new AbortController();
+    const { party } = await started(({ send }) => {
+      const loop = async (): Promise<void> => {
+        for await (const event of every(30, DONE, controller)) send('peer', event);
+      };
+      return { start: () => loop().catch(({ name }) => send('peer', { type: name })), event: () => controller.abort() };
+    });
+    for (const id of ['timer 1', 'timer 2']) expect((await party.timer({ id })).sends).toHaveLength(1);
+    expect(await party.event(GO)).toMatchObject({
+      sends: [{ event: { type: 'AbortError' } }],
+      timers: { cancel: ['timer 3'] },
+    });
+  });
+
+  test('a real one can be cleared on the clock of a party', async () => {
+    const fired = vi.fn();
+    const real = setTimeout(fired, 20);
+    onClock(new PartyTimers(0, ({ ms }) => ms).clock, () => clearTimeout(real));
+    await sleep(40);
+    expect(fired).not.toHaveBeenCalled();
   });
 
   test('refresh() starts a timer anew, although no time has passed', async () => {
@@ -175,6 +202,14 @@ describe('a step', () => {
       [10, 20].map((ms) => started(() => ({ start: () => later(() => setTimeout(() => {}, ms)) }))),
     );
     expect(all.map(({ first }) => first.timers?.start?.map(({ ms }) => ms))).toEqual([[10], [20]]);
+  });
+
+  test('follows a creation that awaits setImmediate', async () => {
+    const { first } = await started(async ({ send }) => {
+      await new Promise((resolve) => setImmediate(resolve));
+      return { start: () => send('peer', DONE) };
+    });
+    expect(first.sends).toHaveLength(1);
   });
 
   test('can let its message wait', async () => {
