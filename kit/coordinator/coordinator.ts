@@ -8,7 +8,7 @@ import type { FromLog, Register } from '../contract/decision-log.ts';
 import { firstDueTime, named, preparing, promisedIn } from './children.ts';
 import { FIRST_PAUSE_MS } from './pacing.ts';
 import type { Answer, Child, Composite, Join, Listed, Ports, Receipt } from './ports.ts';
-import { type Wait, Waits } from './waits.ts';
+import { type Deadline, type Wait, Waits } from './waits.ts';
 
 export { preparing } from './children.ts';
 export { logOver } from './log-client.ts';
@@ -27,11 +27,6 @@ const CONTRADICTIONS: Readonly<Record<string, readonly string[]>> = {
 };
 
 export const registerOf = ({ compositeId, compositeDigest }: Register): Register => ({ compositeId, compositeDigest });
-
-interface Deadline {
-  hasPassed: boolean;
-  readonly passing: Promise<'DEADLINE'>;
-}
 
 export class Coordinator {
   readonly ports: Ports;
@@ -233,7 +228,12 @@ export class Coordinator {
   /** A PED that has not answered by the deadline is a reason to abort, like a missing vote. */
   async objectionOfPed(join: Join): Promise<string | undefined> {
     const deadline = this.deadlineOf(join);
-    const check = this.isCurrent(join).then((isCurrent) => (isCurrent ? undefined : 'EF-041'));
+    if (deadline.hasPassed && deadline.isPedSilent === true) return 'DEADLINE';
+    deadline.isPedSilent = true;
+    const check = this.isCurrent(join).then((isCurrent) => {
+      deadline.isPedSilent = false;
+      return isCurrent ? undefined : 'EF-041';
+    });
     return deadline.hasPassed ? check.catch(() => 'DEADLINE') : Promise.race([check, deadline.passing]);
   }
 

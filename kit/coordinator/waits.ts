@@ -26,6 +26,14 @@ export interface Wait {
   readonly child?: Child;
 }
 
+/** The deadline of a composite ends its waits for the votes and for the PED. */
+export interface Deadline {
+  hasPassed: boolean;
+  /** The PED has not answered its latest call. It is then not asked after the deadline, since it may hang and keep a slot. */
+  isPedSilent?: boolean;
+  readonly passing: Promise<'DEADLINE'>;
+}
+
 type Alerting = (join: Join, reasonCode: string, message: string, children?: readonly Child[]) => void;
 
 export class Waits {

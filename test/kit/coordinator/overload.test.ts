@@ -72,6 +72,17 @@ test('retries that hang hold up no new order', async () => {
   expect(coordinator.receipt(order('new'))?.state).toBe('EFFECTUATED');
 });
 
+test('100 orders whose PED hangs are all aborted soon after their deadline', async () => {
+  const { call } = timingOut(10_000);
+  const coordinator = coordinatorWith({
+    call: async (method) => (method === 'ped.check' ? call(new Promise<never>(() => {})) : responseTo(method)),
+  });
+  for (let number = 0; number < 100; number++) coordinator.effectuate(order(`trip-${number}`));
+  await pass(35_000);
+  expect(coordinator.list()).toEqual([]);
+  expect(coordinator.receipt(order('trip-99'))).toMatchObject({ state: 'ABORTED', reasonCode: 'DEADLINE' });
+});
+
 test.each([
   [1, 1_000],
   [3, 4_000],
