@@ -44,6 +44,10 @@ install_programs() {
   # `.ci/run` does not run examples/workers.
   [ -z "${CHECKS:-}" ] || { command -v sidekiq >/dev/null && python3 -c 'import celery, redis, rq' 2>/dev/null; } ||
     apt_install python3-celery python3-redis python3-rq ruby-sidekiq
+  # `.ci/run` does not run examples/xa and examples/connections.
+  [ -z "${CHECKS:-}" ] || { [ -f /usr/share/java/btm.jar ] && [ -x /usr/lib/rabbitmq/bin/rabbitmq-server ]; } ||
+    apt_install rabbitmq-server libbtm-java libgeronimo-jta-1.2-spec-java libmariadb-java libslf4j-java
+  [ -z "${CHECKS:-}" ] || from_conda_forge mongod mongodb=7.0.34
   from_conda_forge temporal temporalio-cli=1.7.0
   # `.ci/run` does not compile the starter and the tutorial in Go.
   [ -z "${CHECKS:-}" ] || from_conda_forge go go-nocgo=1.26.3

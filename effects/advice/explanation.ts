@@ -5,6 +5,7 @@ import { type CallEvent, CLIENT, callsIn, type Event, PROGRAM } from '../history
 import type { History } from '../history/history.ts';
 import { deliveriesIn } from '../history/jobs.ts';
 import { lanesOf } from '../history/lanes.ts';
+import { whyBranchesDiffer } from './branches.ts';
 import { diagnose } from './diagnosis.ts';
 import { undoes } from './evidence.ts';
 import { FailureContext } from './failure-context.ts';
@@ -57,7 +58,7 @@ export function explain(
   const findings = violations.map((violation) => {
     const finding = diagnose(violation, spec, history);
     const failure = new FailureContext(finding, events, lanes, spec);
-    const explanation = whyJobIsUndone(failure, deliveries) ?? whySeen(failure);
+    const explanation = whyBranchesDiffer(failure, history) ?? whyJobIsUndone(failure, deliveries) ?? whySeen(failure);
     for (const event of essentialEventsOf(failure)) essential.add(event);
 
     /** If the violation was over by the end, the last change of its record is the one that ended it, and explains nothing. */

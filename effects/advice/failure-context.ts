@@ -41,6 +41,14 @@ export const WEIGHT = {
 export const changeText = ({ effect, to, isPart }: Change): string =>
   `${effect} ${isPart ? 'was undone in part' : CHANGE_WORDS[to]}`;
 
+/** What the call's fault did, as a clause. It is empty if the call got none. */
+export function faultText({ fault, isStatement, exchange }: CallEvent): string {
+  if (fault === null) return '';
+  if (isStatement === true && fault === 'error-before') return 'the server gave an error, as at a failover';
+  if (exchange === 'push') return 'it was lost, and the connection broke';
+  return faultNamed(fault).text;
+}
+
 export const isReading = ({ access, verb }: CallEvent): boolean => access?.kind === 'read' || isRead(verb);
 
 /** The call got a fault, or did not succeed. */
@@ -115,7 +123,7 @@ export class FailureContext {
     const lane = this.laneOf(call);
     if (!isOutsideRequests(lane) && lane.name !== GIVEN) return false;
     const isJobAtAffectedRecord = lane.isWorker && call.isRoutine !== true && this.touchesAffectedRecord(call);
-    if (isJobAtAffectedRecord) return false;
+    if (isJobAtAffectedRecord || call.exchange === 'order') return false;
     const fromHere = lane.calls.slice(lane.calls.indexOf(call)).filter((each) => !isBookkeeping(each));
     /** A read is no poll if the call after it does something, since it may have found the work for that call. */
     const withItsSequel = fromHere.slice(0, isReading(call) ? 2 : 1);
@@ -136,7 +144,7 @@ export class FailureContext {
   weightOf(call: CallEvent): number {
     if (call.fault !== null || this.writes.includes(call)) return WEIGHT.decisive;
     if (isTroubled(call) || call.changes.length > 0 || call.isPage || call.isReplay) return WEIGHT.notable;
-    if (isWrite(call)) {
+    if (isWrite(call) || call.exchange === 'order') {
       const isRetry = this.calls.some(({ label, fault }) => fault !== null && label === call.label);
       const isNamedLikeRecord = call.access?.tables.some((table) => table.includes(this.finding.effect ?? table));
       const isRelated = isRetry || isNamedLikeRecord || this.touchesAffectedRecord(call);
@@ -170,12 +178,13 @@ export class FailureContext {
     const results = [
       ...call.changes.map(changeText),
       call.isReplay ? 'no new effect' : '',
-      call.fault === null ? '' : faultNamed(call.fault).text,
+      faultText(call),
       isResponseWorthTelling ? responseText(call) : '',
       isRolledBack(call, this.events) ? 'rolled back' : '',
     ].filter((part) => part !== '');
     const writingVerb = call.isStatement ? verbForStatement : 'sent';
-    const verb = isReading(call) && call.outcome === 'ok' ? 'read' : writingVerb;
+    const ownVerb = call.exchange === 'push' ? 'was sent' : writingVerb;
+    const verb = isReading(call) && call.outcome === 'ok' ? 'read' : ownVerb;
     return `${verb} ${this.quote(call)}${results.length === 0 ? '' : ` (${results.join('; ')})`}`;
   }
 

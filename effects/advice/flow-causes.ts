@@ -25,8 +25,24 @@ export const FLOWS = {
     fix: 'take the lock and give it an expiry in one command (SET … NX PX), and release it on every path',
   },
   'left/prepared': {
-    cause: 'PREPARE TRANSACTION was followed by neither COMMIT PREPARED nor ROLLBACK PREPARED',
-    fix: 'decide what pg_prepared_xacts lists: when the program starts, or in a job that the file names as "recover"',
+    cause: 'a branch was left in doubt: {seen}, and it was neither committed nor rolled back',
+    fix: 'write the decision to a log before the first commit, and repeat each commit until it succeeds. Decide by that log what pg_prepared_xacts or XA RECOVER lists: when the program starts, or in a job that the file names as "recover"',
+  },
+  'branches/split': {
+    cause: 'one branch committed and another rolled back: {seen}',
+    fix: 'commit only if every branch is prepared, and write that decision to a log before the first commit. After that, never roll a branch back: a recovery must follow the log',
+  },
+  'lost/write': {
+    cause: '{seen}; that write was never made',
+    fix: 'an error does not say that a write was made: repeat it until it succeeds, or respond with an error',
+  },
+  'lost/message': {
+    cause: '{seen}, and never sent it again',
+    fix: "a write to a socket does not say that it has arrived: wait for the server's confirmation before you count a message as sent, and repeat it otherwise",
+  },
+  'lost/push': {
+    cause: '{seen}, and it never came again',
+    fix: 'acknowledge a message only after its work is done, and subscribe again when the connection breaks',
   },
   'books/amount': {
     cause: 'the program records another amount than the one that it has sent',

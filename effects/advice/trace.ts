@@ -26,6 +26,7 @@ import type { Lane } from '../history/lanes.ts';
 import { moneyText } from '../history/money.ts';
 import { isBookkeeping, responseText } from '../history/statements.ts';
 import { clockStep, doneAt, endOf, isClockStep, passedIn, passingText, timeOf } from '../history/time.ts';
+import { faultText } from './failure-context.ts';
 import { markOf, type Row } from './rows.ts';
 
 const MAX_ROWS = 60;
@@ -174,7 +175,6 @@ function momentsOfCall(
   const isRequest = call.to === PROGRAM;
   const [from, to] = isRequest ? [call.from, lane] : [lane, call.to];
   const isFault = beginsFault(call, events);
-  const faultText = fault === null ? '' : faultNamed(fault).text;
   const marks = options.marks.flatMap(([culprit, mark]) => (culprit === call ? [mark] : []));
   const shared = {
     kind: isFault ? 'fault' : 'message',
@@ -194,7 +194,7 @@ function momentsOfCall(
     from,
     to,
     text,
-    result: isRequest ? faultText : '',
+    result: isRequest ? faultText(call) : '',
     changed: isRequest ? [] : marks,
   };
 
@@ -208,7 +208,7 @@ function momentsOfCall(
   const responding = {
     ...atReceiver,
     at: endsWithResponse ? Math.max(doneAt(call), endOf(call)) : doneAt(call),
-    result: joined([isRequest ? '' : faultText, responseText(call)]),
+    result: joined([isRequest ? '' : faultText(call), responseText(call)]),
     reply: isRequest && !endsWithResponse ? undefined : fate,
     changed: isRequest ? marks : [],
   };

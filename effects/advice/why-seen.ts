@@ -13,6 +13,7 @@ import { isClockStep, isDelay, passedIn, timeOf } from '../history/time.ts';
 import { undoes } from './evidence.ts';
 import { type FailureContext, isReading, isTroubled } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
+import { lostWrite } from './lost-writes.ts';
 import { causeWithCaller, causeWithConcurrentRequests, whoFilledOutbox } from './parties.ts';
 import { isUndisturbed } from './patterns.ts';
 import { firstOverlap, overlap, staleRead } from './races.ts';
@@ -47,6 +48,7 @@ const causeWithLanes = (failure: FailureContext): string =>
 
 /** The first pattern that is seen. */
 const byPattern = (failure: FailureContext): Explanation =>
+  lostWrite(failure) ??
   staleRead(failure) ??
   paidLate(failure) ??
   swallowedError(failure) ??

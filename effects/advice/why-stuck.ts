@@ -1,5 +1,4 @@
 /** Why a program came to no outcome (EFFECT-ENDS): it hung, made calls without end, or reported no outcome in any restart. */
-import { faultNamed } from '../../harness/search/faults.ts';
 import type { Spec } from '../file/spec.ts';
 import {
   type CallEvent,
@@ -13,6 +12,7 @@ import {
 } from '../history/events.ts';
 import type { Limit } from '../history/history.ts';
 import { keyClashIn, replyOf, requestText } from './evidence.ts';
+import { faultText } from './failure-context.ts';
 import { type Advice, advise } from './reasons.ts';
 
 /** `limit`: the limit at which the harness ended the run, if it did. `said`: how the last start of a script has ended. */
@@ -46,7 +46,7 @@ function whyHanging(events: readonly Event[], lastCall: CallEvent | undefined): 
   const isCallAfterRequest =
     lastCall !== undefined && (request === undefined || events.indexOf(request) < events.indexOf(lastCall));
   if (isCallAfterRequest && lastCall.fault !== null)
-    return advise('ends/hang-at-call', { call: lastCall.label, fault: faultNamed(lastCall.fault).text });
+    return advise('ends/hang-at-call', { call: lastCall.label, fault: faultText(lastCall) });
   if (!isCallAfterRequest && previousRequest !== undefined && isUnclear(previousRequest))
     return advise('ends/hang-after-error', { request: requestText(request) });
   return undefined;

@@ -7,7 +7,7 @@ import { faultNamed, QUIRKS } from '../../harness/search/faults.ts';
 import { actionsBefore } from '../file/flows.ts';
 import { isRead, routeOf, type Spec } from '../file/spec.ts';
 import { stateOf } from '../history/counts.ts';
-import { type CallEvent, callsIn, isUnclear, PROGRAM, requestsFor } from '../history/events.ts';
+import { type CallEvent, callsIn, isToOwnStore, isUnclear, PROGRAM, requestsFor } from '../history/events.ts';
 import { type History, inOrderOfBeginning, type Operation, snapshotAt, wasRefused } from '../history/history.ts';
 import { hasWritten } from '../history/statements.ts';
 import { endOf, timeOf } from '../history/time.ts';
@@ -24,7 +24,7 @@ export function isPromisedJob(operation: Operation, spec: Spec, history: History
   if (spec.worker === undefined || operation.isPending !== true || operation.hasLateWebhooks) return false;
   const hasCompetitor = history.operations.some((other) => mayCompete(other, operation, spec));
   const hasFaultOutsideJob = callsIn(history.events).some(
-    ({ fault, worker, isStatement }) => fault !== null && worker === undefined && !isStatement,
+    (call) => call.fault !== null && call.worker === undefined && !isToOwnStore(call),
   );
   return !history.hasClockJumped && !hasCompetitor && !hasFaultOutsideJob;
 }

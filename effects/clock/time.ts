@@ -1,6 +1,9 @@
 /**
  * What a written `clock` adds to a run: the fault `time-passes` with the points at which it can strike, and the file's scheduled jobs,
  * which run while time passes there and at the end.
+ *
+ * A point before a second request combines two faults: `time-passes`, and the one that sends that request (`rival`, `followed` or
+ * `together`). If either is left out, so is the point.
  */
 
 import type { FaultName, FaultSchedule } from '../../harness/search/faults.ts';

@@ -1,15 +1,19 @@
-/** The database of one deployment: a copy of its own of the template. */
+/**
+ * The database of one deployment: a copy of its own of the template, and of each *further database* that the setup has created.
+ * A connection that names one of those gets it. Any other name leads to the *first* database.
+ */
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { asText, filledText, type Values } from '../../io/values.ts';
-import { parsePoint, placeOfStatement } from '../history/points.ts';
-import type { Guard, Link } from './engine.ts';
+import { branchStepOf, xidIn } from './branches.ts';
+import { Copy } from './copy.ts';
+import type { Guard, Link, Statement } from './engine.ts';
 import type { Host, Named } from './host.ts';
+import { StatementNames } from './naming.ts';
 import type { DatabaseServer } from './server.ts';
-import { Snapshot } from './snapshot.ts';
-import { isCompound, kindOf, nameOf, type Routines, shapeOf, type Tables, tablesOf } from './statements.ts';
+import type { Tables } from './statements.ts';
 import { Store } from './store.ts';
 import { Transaction } from './transactions.ts';
 
@@ -22,33 +26,34 @@ export interface DatabaseOptions {
 
 /** The migrations of a real application take minutes, and a request that hangs should not be given as long. */
 const SETUP_PATIENCE = 10;
-/** It ends a transaction and outlasts a crash, as a commit does. */
-const PREPARE = /\bprepare\s+transaction\b/i;
+const CHANGES_DATABASES = /\b(create|replace|drop)\s+(database|schema)\b/i;
 
 export class Database extends Store {
   readonly member = 'database';
-  /** Of the statements that were fault points, by their names. */
-  readonly tables = new Map<string, Tables>();
   private readonly server: DatabaseServer;
   private readonly options: DatabaseOptions;
-  private link: Promise<Link> | undefined;
+  private readonly names: StatementNames;
+  private readonly lackedRights: boolean;
+  /** The first database comes first. It is empty while the setup runs. */
+  private copies: readonly Copy[] = [];
+  private first = '';
+  private further: readonly string[] = [];
+  private isSettingUp = false;
   /** For the queries of the file, which have no more rights than the program. */
   private reader: Promise<{ readonly link: Link; readonly user: string }> | undefined;
-  private readonly lackedRights: boolean;
-  private readonly links: Promise<Link>[] = [];
-  private snapshot: Promise<Snapshot | undefined> | undefined;
-  /** Read at the first statement that is tested, since a program may run its migrations when it starts. */
-  private routines: Promise<Routines> | undefined;
   private refusal: string | undefined;
-  private name = '';
-  private mayPrepare = false;
-  private copy: string | undefined;
 
   constructor(server: DatabaseServer, options: DatabaseOptions) {
     super(options.isPruned);
     this.server = server;
     this.options = options;
+    this.names = new StatementNames(server.written.kind);
     this.lackedRights = server.lacksRights;
+  }
+
+  /** Of the statements that were fault points, by their names. */
+  get tables(): ReadonlyMap<string, Tables> {
+    return this.names.tables;
   }
 
   get warnings(): readonly string[] {
@@ -56,18 +61,12 @@ export class Database extends Store {
   }
 
   async keep(): Promise<void> {
-    const taken = async () => {
-      const snapshot = new Snapshot(this.server.engine, await this.newLink());
-      await snapshot.take();
-      return snapshot;
-    };
-    if (this.options.isKeeping) this.snapshot ??= taken().catch(() => undefined);
-    await this.snapshot;
+    if (this.options.isKeeping) await Promise.all(this.copies.map((copy) => copy.keep()));
   }
 
   async restore(): Promise<boolean> {
     if (this.lackedRights !== this.server.lacksRights || (await this.hasPrepared())) return false;
-    return (await (await this.snapshot)?.restore().catch(() => false)) ?? false;
+    return !(await Promise.all(this.copies.map((copy) => copy.restore()))).includes(false);
   }
 
   /** The rows of a query of the file, as JSON. It does not go through the port. */
@@ -75,11 +74,7 @@ export class Database extends Store {
     const escaped: Values = (each) => asText(values(each)) && this.server.engine.escaped(asText(values(each)) ?? '');
     const [guard, statement] = [this.guard(), filledText(sql, escaped)];
     try {
-      const login = this.server.login();
-      this.reader ??= login.then(async ({ user }) => ({
-        user,
-        link: await (guard ? this.newLink(login) : this.linked()),
-      }));
+      this.reader ??= this.openReader();
       const { link, user } = await this.reader;
       guard?.loggedIn(user);
       const refusal = guard?.refusalOf(statement);
@@ -94,126 +89,130 @@ export class Database extends Store {
   }
 
   async hasPrepared(): Promise<boolean> {
-    return (await this.prepared()).length > 0;
+    return (await Promise.all(this.copies.map((copy) => copy.prepared()))).flat().length > 0;
   }
 
   async isBlocked(): Promise<boolean> {
-    return this.server.engine.isBlocked(await this.linked(), this.name).catch(() => false);
+    return (await Promise.all(this.copies.map((copy) => copy.isBlocked()))).includes(true);
   }
 
   override async close(): Promise<void> {
     await super.close();
-    /** They would keep the database from being dropped. */
-    for (const name of await this.prepared().catch(() => []))
-      await (await this.linked()).rows(`rollback prepared '${this.server.engine.escaped(name)}'`).catch(() => {});
-    if (this.copy !== undefined) await this.server.drop(this.copy);
-    for (const opened of this.links) await opened.then((link) => link.close()).catch(() => {});
+    for (const copy of this.copies) await copy.rollBackPrepared();
+    for (const copy of this.copies) await this.server.drop(copy.name);
+    for (const copy of this.copies) await copy.close();
   }
 
-  private async prepared(): Promise<readonly string[]> {
-    const query = 'select gid from pg_prepared_xacts where database = current_database()';
-    return this.mayPrepare ? (await (await this.linked()).rows(query)).map(({ gid }) => String(gid)) : [];
-  }
-
-  private linked(): Promise<Link> {
-    this.link ??= this.newLink();
-    return this.link;
+  /** The queries go to the first database, unless the program keeps all its tables in a further one. */
+  private async openReader(): Promise<{ readonly link: Link; readonly user: string }> {
+    const login = await this.server.login();
+    const haveTables = await Promise.all(this.copies.map((copy) => this.copies.length === 1 || copy.hasTables()));
+    const copy = this.copies[haveTables.indexOf(true)] ?? this.copies[0];
+    if (copy === undefined) throw new Error('the database is not set up');
+    return { user: login.user, link: await (this.server.tenancy ? copy.newLink(login) : copy.linked()) };
   }
 
   /** A script that sets up may go on after a refusal, as `psql` does. What is under test is not judged after one. */
   private guard(): Guard | undefined {
-    return this.server.tenancy?.guard(this.name, (why) => {
+    return this.server.tenancy?.guard(this.first, (why) => {
       this.refusal = why;
       if (this.host?.isTrying) this.host.refuse(new CouldNotRun('adapter', why));
       else this.server.tenancy?.warnings.add(why);
     });
   }
 
-  private newLink(login = this.server.account()): Promise<Link> {
-    const link = login.then((account) => this.server.engine.connect(account, this.name));
-    this.links.push(link);
-    return link;
-  }
-
   protected async begin(host: Host): Promise<void> {
     const { server } = this;
-    const { address, tls } = await server.account();
-    const secured = async (near: Socket, socket: Socket) => {
-      await server.engine.askForTls(near, socket);
-      const far = connectSecurely({ ...tls, socket }).on('error', () => {});
-      return once(far, 'secureConnect').then(() => far);
-    };
-    const port = await this.listen(host.site, address, async (near, far) => {
-      const transaction = new Transaction();
-      return server.engine.pass({
-        near,
-        far: tls === undefined ? far : await secured(near, far),
-        database: this.name,
-        guard: this.guard(),
-        deal: (statement) => {
-          this.mayPrepare ||= server.written.kind === 'postgres' && PREPARE.test(statement.text);
-          return this.deal(transaction.add(statement), near, (run) => this.named(statement.text, transaction, run));
-        },
-      });
+    const account = await server.account();
+    const port = await this.listen(host.site, account.address, (near, far) => this.pass(near, far));
+    const names = await server.copy(async (template) => {
+      await this.leadTo(template, port, host);
+      await this.setUp(host);
     });
-    const use = async (name: string) => {
-      const { user, password } = await server.login();
-      /** A password such as `postgres` is the user's, and is hidden with the URL that has it. */
-      if (!/^[a-z]*$/.test(password)) host.deployment.credentials.add(password);
-      const who = [user, password]
-        .filter((part) => part !== '')
-        .map(encodeURIComponent)
-        .join(':');
-      const url = `${server.engine.scheme}://${who}@127.0.0.1:${port}/${name}`;
-      for (const part of Object.entries({ url, host: '127.0.0.1', port, name, user, password }))
-        this.parts.set(...part);
-      this.name = name;
-    };
-    this.copy = await server.copy(async (template) => {
-      const { setup } = host.spec.database ?? {};
-      await use(template);
-      try {
-        if (setup !== undefined) await host.helper('setup of the database', setup, undefined, SETUP_PATIENCE);
-      } catch (error) {
-        if (this.refusal === undefined || !(error instanceof CouldNotRun)) throw error;
-        throw new CouldNotRun(error.fault, `${this.refusal}. Then ${error.message}`);
-      }
-      await this.drained();
-      this.hangUp();
-    });
-    await use(this.copy);
+    const [first = '', ...further] = names;
+    this.copies = names.map((name) => new Copy(name, server.engine, account));
+    this.further = further;
+    await this.leadTo(first, port, host);
   }
 
-  private async named(text: string, transaction: Transaction, { schedule, scrubbed, polls }: Host): Promise<Named> {
-    this.routines ??= this.linked()
-      .then((link) => link.rows(this.server.engine.routines))
-      .then((rows) => new Set(rows.map(({ name }) => String(name).toLowerCase())));
-    const routines = await this.routines.catch((error: unknown) => {
-      this.routines = undefined;
+  /** Makes this database the first, and gives the placeholders their values. */
+  private async leadTo(name: string, port: number, host: Host): Promise<void> {
+    const { user, password } = await this.server.login();
+    /** A password such as `postgres` is the user's, and is hidden with the URL that has it. */
+    if (!/^[a-z]*$/.test(password)) host.deployment.credentials.add(password);
+    const who = [user, password]
+      .filter((part) => part !== '')
+      .map(encodeURIComponent)
+      .join(':');
+    const url = `${this.server.engine.scheme}://${who}@127.0.0.1:${port}/${name}`;
+    for (const part of Object.entries({ url, host: '127.0.0.1', port, name, user, password })) this.parts.set(...part);
+    this.first = name;
+  }
+
+  private async setUp(host: Host): Promise<void> {
+    const { setup } = host.spec.database ?? {};
+    this.isSettingUp = true;
+    try {
+      if (setup !== undefined) await host.helper('setup of the database', setup, undefined, SETUP_PATIENCE);
+    } catch (error) {
+      if (this.refusal === undefined || !(error instanceof CouldNotRun)) throw error;
+      throw new CouldNotRun(error.fault, `${this.refusal}. Then ${error.message}`);
+    }
+    await this.drained();
+    this.hangUp();
+    this.isSettingUp = false;
+  }
+
+  /** The setup must reach a database as soon as it has created it. */
+  private async noticeNewDatabases(): Promise<void> {
+    if (this.isSettingUp) this.further = await this.server.furtherDatabases();
+  }
+
+  private async pass(near: Socket, plain: Socket): Promise<void> {
+    const { engine } = this.server;
+    const transaction = new Transaction();
+    let database = this.first;
+    await this.noticeNewDatabases();
+    engine.pass({
+      near,
+      far: await this.secured(near, plain),
+      guard: this.guard(),
+      enter: (asked) => {
+        database = this.further.includes(asked) ? asked : this.first;
+        return database;
+      },
+      deal: async (statement) => {
+        if (this.isSettingUp && CHANGES_DATABASES.test(statement.text))
+          return statement.send(true).then(() => this.noticeNewDatabases());
+        const copy = this.copies.find(({ name }) => name === database);
+        if (branchStepOf(statement.text) === 'prepare') copy?.xids.add(xidIn(statement.text) ?? '');
+        return this.deal(transaction.add(statement), near, (run) => this.named(statement, transaction, copy, run));
+      },
+    });
+  }
+
+  private async secured(near: Socket, socket: Socket): Promise<Socket> {
+    const { tls } = await this.server.account();
+    if (tls === undefined) return socket;
+    await this.server.engine.askForTls(near, socket);
+    const far = connectSecurely({ ...tls, socket }).on('error', () => {});
+    return once(far, 'secureConnect').then(() => far);
+  }
+
+  private async named(
+    { text }: Statement,
+    transaction: Transaction,
+    copy: Copy | undefined,
+    run: Host,
+  ): Promise<Named> {
+    const routines = await copy?.routines().catch((error: unknown) => {
+      copy.forgetRoutines();
       this.unreachable(error);
       throw error;
     });
     /** A worker that is starting may still be running its migrations. */
-    if (polls.isLearningRoutine) this.routines = undefined;
-    const scrubbedShapeOf = (statement: string) => shapeOf(scrubbed(statement), this.server.written.kind);
-    const shape = scrubbedShapeOf(text);
-    const [label, kind] = [nameOf(shape), PREPARE.test(shape) ? 'commit' : kindOf(shape, routines)] as const;
-    if (kind === 'read' || kind === 'write') this.tables.set(label, tablesOf(shape, kind));
-    /** A query that writes and commits has a name of its own, so it is told from others as any statement is. */
-    const committedTables = kind === 'commit' ? tablesOf(shape, 'write').names : [];
-    const isBareCommit = kind === 'commit' && committedTables.length === 0;
-    const commit = `commit of ${label}`;
-    /** A stored failure may name the commit of a `with` that only reads. */
-    const isHeld =
-      isCompound(shape, routines) ||
-      schedule.some(({ at }) => parsePoint(at).place === placeOfStatement(this.member, commit));
-    return {
-      call: placeOfStatement(this.member, label),
-      label,
-      kind,
-      tables: this.tables.get(label)?.names ?? committedTables,
-      ...(isBareCommit && { transaction: transaction.fingerprint(scrubbedShapeOf) }),
-      ...(isHeld && { commit: { call: placeOfStatement(this.member, commit), label: commit } }),
-    };
+    if (run.polls.isLearningRoutine) copy?.forgetRoutines();
+    const further = copy?.name === this.first ? undefined : copy?.name;
+    return this.names.nameOf(text, { transaction, routines: routines ?? new Set(), further }, run);
   }
 }

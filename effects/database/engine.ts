@@ -26,8 +26,10 @@ export interface Statement {
    * A wire that can do so awaits `beforeCommit` when the statement is carried out, and no other connection sees that yet.
    */
   send(isHeard: boolean, beforeCommit?: () => Promise<void>): Promise<StatementResponse>;
+  /** In its place, responds with the error that the server gives at a failover. It takes no effect. */
+  fail(): Promise<unknown> | undefined;
   /** In its place, fails the transaction as a conflict with another one does. `isCommit`: that also ends it. */
-  conflict?(isCommit: boolean): Promise<unknown>;
+  readonly conflict?: ((isCommit: boolean) => Promise<unknown>) | undefined;
 }
 
 /** Watches one connection to a server that has other databases. */
@@ -43,9 +45,9 @@ export interface Guard {
 export interface Passage {
   readonly near: Socket;
   readonly far: Socket;
-  /** The only database that it may open. */
-  readonly database: string;
   readonly guard?: Guard | undefined;
+  /** Told of the database that the program asks for. Returns the one that it gets. */
+  enter(asked: string): string;
   deal(statement: Statement): Promise<unknown>;
 }
 
@@ -103,6 +105,12 @@ export interface Engine {
   readonly routines: string;
   /** Also while it has connections. */
   drop(admin: Link, name: string): Promise<void>;
+  /** The quoted names of the tables in the link's database. */
+  tables(link: Link): Promise<readonly string[]>;
+  /** The xids of the branches that are prepared in the link's database. `tried` has those that the program has tried to prepare. */
+  prepared(link: Link, tried: readonly string[]): Promise<readonly string[]>;
+  /** The statement that rolls back a prepared branch. */
+  rollbackOf(xid: string): string;
   /** Whether a statement in this database waits for a lock. */
   isBlocked(admin: Link, name: string): Promise<boolean>;
   /** A text as it stands between single quotes. */

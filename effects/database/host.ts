@@ -7,7 +7,7 @@ import type { Scheduler } from '../clock/scheduler.ts';
 import type { Time } from '../clock/time.ts';
 import type { Lookups } from '../file/lookups.ts';
 import type { Spec } from '../file/spec.ts';
-import type { Event, Exposure, Phase, WorkerName } from '../history/events.ts';
+import type { Branch, Event, Exposure, Phase, WorkerName } from '../history/events.ts';
 import type { Arrival } from '../sandbox/callers.ts';
 import type { Site } from '../sandbox/site.ts';
 import type { Kind } from './statements.ts';
@@ -35,6 +35,7 @@ export interface Host {
   readonly workers: { ownerOf(socket: Socket): WorkerName | undefined };
   readonly polls: {
     noticeCall(place: string): void;
+    noticeChange(place: string): void;
     noticeCommit(fingerprint: string): void;
     isKnownPoll(fingerprint: string): boolean;
     /** The worker is running, and no job can have been queued yet. */
@@ -56,6 +57,9 @@ export interface Named {
   readonly label: string;
   readonly kind: Kind;
   readonly tables: readonly string[];
+  readonly branch?: Branch;
+  /** It is a worker's first write to Redis since a blocking command has removed a job, which now exists only in that worker. */
+  readonly followsPop?: boolean;
   /** Of a commit: the fingerprint of the transaction that it ends. */
   readonly transaction?: string;
   /** Outside a transaction, a rival can also meet it between its work and its commit. */

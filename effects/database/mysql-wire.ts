@@ -1,7 +1,7 @@
 /**
  * Passes a connection in the protocol of MySQL through. A statement is a query, or the execution of a prepared one. The first
- * packet of its answer says that it is carried out, and the rest of the answer needs no reading. If it may have several
- * results, they are followed to the last, which says whether a transaction is open then.
+ * packet of its answer says that it is carried out, and its first row that it has found some. The rest needs no reading. If it
+ * may have several results, they are followed to the last, which says whether a transaction is open then.
  */
 import type { Socket } from 'node:net';
 import type { StatementResponse } from '../history/events.ts';
@@ -21,7 +21,8 @@ const [HIDING_LOW, HIDING_HIGH] = [0x0020 | WITH_TLS, 0x0400 | 0x0800];
 const MAX_BODY = 0xffffff;
 /** The id by which a client of MariaDB executes the statement that it has just prepared. */
 const LATEST = 0xffffffff;
-const [DEADLOCK, PROGRESS] = [1213, 0xffff];
+const [SHUTDOWN, LOCK_TIMEOUT, DEADLOCK, PROGRESS] = [1053, 1205, 1213, 0xffff];
+const XA_VERB = /(?:^|;|\*\/)\s*xa\s+(\w+)/gi;
 /** These commit the transaction that is open. */
 const COMMITS = /^\s*(set\b[^;]*\bautocommit\s*=\s*(1|on|true)\b|begin\s*;?$|start transaction|(un)?lock tables?\b)/i;
 
@@ -34,9 +35,18 @@ function packet(sequence: number, ...parts: readonly (Buffer | string | readonly
   return Buffer.concat([head, body]);
 }
 
+const errorPacket = (code: number, state: string, message: string): Buffer =>
+  packet(1, [ERROR, code & 0xff, code >> 8], `#${state}${message}`);
+
 const LENGTHS: Readonly<Record<number, number>> = { 252: 3, 253: 4, 254: 9 };
 const afterNumber = (bytes: Buffer, at: number): number => at + (LENGTHS[bytes[at] ?? 0] ?? 1);
 const statusIn = (ok: Buffer): number => ok.readUInt16LE(afterNumber(ok, afterNumber(ok, 5)));
+
+/** How many definitions of columns follow the head of a result. MariaDB adds a byte 0 if the client has them already. */
+function columnsAfter(head: Buffer): number {
+  const count = head[4] === 252 ? head.readUInt16LE(5) : (head[4] ?? 0);
+  return head[afterNumber(head, 4)] === 0 ? 0 : count;
+}
 
 function withoutHiding(greeting: Buffer): Buffer {
   const low = greeting.indexOf(0, 5) + 14;
@@ -46,12 +56,13 @@ function withoutHiding(greeting: Buffer): Buffer {
   return greeting;
 }
 
-/** Whichever database the program asks for, it gets its copy. */
-function loginFor(database: string, login: Buffer, isTls: boolean): Buffer {
+/** The program's login, with the database that it gets in place of the one that it asks for. */
+function loginFor(enter: Passage['enter'], login: Buffer, isTls: boolean): Buffer {
   const proof = login.indexOf(0, 36) + 1;
   const from = afterNumber(login, proof) + (login[proof] === 252 ? login.readUInt16LE(proof + 1) : (login[proof] ?? 0));
   const flags = login[4] ?? 0;
   const to = (flags & WITH_DATABASE) === 0 ? from : login.indexOf(0, from) + 1;
+  const database = enter(to === from ? '' : textAt(login, from));
   const { 7: high = 0 } = login;
   const head = [
     flags | WITH_DATABASE,
@@ -62,10 +73,10 @@ function loginFor(database: string, login: Buffer, isTls: boolean): Buffer {
   return packet(isTls ? 2 : 1, head, login.subarray(8, from), `${database}\0`, login.subarray(to));
 }
 
-function changeFor(database: string, change: Buffer): Buffer {
+function changeFor(enter: Passage['enter'], change: Buffer): Buffer {
   const proof = change.indexOf(0, 5) + 1;
   const from = proof + 1 + (change[proof] ?? 0);
-  return packet(0, change.subarray(4, from), database, change.subarray(change.indexOf(0, from)));
+  return packet(0, change.subarray(4, from), enter(textAt(change, from)), change.subarray(change.indexOf(0, from)));
 }
 
 const textAt = (bytes: Buffer, at: number): string => bytes.toString('utf8', at, bytes.indexOf(0, at));
@@ -80,16 +91,20 @@ export async function askForTls(near: Socket, far: Socket): Promise<void> {
   near.write(withoutHiding(await next(far)));
   const login = await next(near);
   near.unshift(login);
-  far.write(packet(1, loginFor('', login, true).subarray(4, 36)));
+  far.write(packet(1, loginFor(() => '', login, true).subarray(4, 36)));
 }
 
-export function passMysql({ near, far, database, guard, deal }: Passage): void {
+export function passMysql({ near, far, enter, guard, deal }: Passage): void {
   const prepared = new Map<number, string>();
   const isTls = 'encrypted' in far;
   let [isGreeted, isLoggedIn, isMuted, status] = [isTls, false, false, AUTOCOMMIT];
   /** Until the login is through, the server has counted one packet more than the program: the request for TLS. */
   let isShifted = isTls;
   let [isSendingFile, hasAsked] = [false, false];
+  /** The connection is in a branch of XA. */
+  let isInBranch = false;
+  /** The latest answer had a result without a row. */
+  let isEmpty = false;
   let awaited: ((message: Buffer | undefined) => void) | undefined;
   const relay = new Relay(near, far);
   /** Resolves with the first packet of the answer, once one has come that `isLast`. */
@@ -122,7 +137,8 @@ export function passMysql({ near, far, database, guard, deal }: Passage): void {
   /** Takes the packets of an answer, notes the status, and says when no more need be awaited. */
   const following = (mayHaveSeveral: boolean) => {
     let part: 'head' | 'columns' | 'rows' = 'head';
-    let wasFull = false;
+    let [wasFull, hasRow, columnsLeft] = [false, false, 0];
+    isEmpty = false;
     return (message: Buffer): boolean => {
       /** A full packet and the next are pieces of one row. An end in the old form follows both the columns and the rows. */
       const [isFull, isOldEnd] = [message.length - 4 === MAX_BODY, message.length === 9];
@@ -132,10 +148,16 @@ export function passMysql({ near, far, database, guard, deal }: Passage): void {
       if (type === ERROR) return message.readUInt16LE(5) !== PROGRESS;
       if (part === 'head' && type !== OK) {
         [part, isSendingFile] = ['columns', type === SEND_FILE];
-        return isSendingFile || !mayHaveSeveral;
+        columnsLeft = columnsAfter(message);
+        return isSendingFile;
       }
-      if (part !== 'head' && type !== END) return false;
+      if (part !== 'head' && type !== END) {
+        hasRow ||= columnsLeft-- <= 0;
+        isEmpty &&= !hasRow;
+        return hasRow && !mayHaveSeveral;
+      }
       status = isOldEnd ? message.readUInt16LE(7) : statusIn(message);
+      if (part !== 'head') isEmpty = !hasRow && (status & HAS_CURSOR) === 0;
       part = part === 'columns' && isOldEnd && (status & HAS_CURSOR) === 0 ? 'rows' : 'head';
       return part === 'head' && (status & MORE_RESULTS) === 0;
     };
@@ -145,18 +167,25 @@ export function passMysql({ near, far, database, guard, deal }: Passage): void {
     const first = await exchange(bytes, following(/;\s*\S|\bcall\b/i.test(text)));
     if (first === undefined) return { kind: 'other', text: 'the connection closed' };
     if (first[4] === ERROR) return { kind: 'error', text: `error ${first.readUInt16LE(5)}` };
-    if (first[4] !== OK) return { kind: 'value', text: 'rows' };
+    if (first[4] !== OK) return { kind: 'value', text: 'rows', ...(isEmpty && { rowCount: 0 }) };
     /** From 251 on, this byte is not the count but the beginning of a longer number, which is not read. */
     const rowCount = first[5] ?? 0;
     return rowCount < 251 ? { kind: 'ok', text: `OK ${rowCount}`, rowCount } : { kind: 'ok', text: 'OK' };
   };
-  const conflict = async () => {
+  const deadlock = async () => {
     await send(packet(0, [QUERY], 'rollback'), false);
     isMuted = false;
-    const code = [DEADLOCK & 0xff, DEADLOCK >> 8];
     relay.toProgram(
-      packet(1, [ERROR, ...code], '#40001Deadlock found when trying to get lock; try restarting transaction'),
+      errorPacket(DEADLOCK, '40001', 'Deadlock found when trying to get lock; try restarting transaction'),
     );
+  };
+  /** Only the program can roll back its branch. So a conflict there is a wait that times out, which fails one statement alone. */
+  const lockTimeout = async () =>
+    relay.toProgram(errorPacket(LOCK_TIMEOUT, 'HY000', 'Lock wait timeout exceeded; try restarting transaction'));
+  const fail = () => {
+    relay.toProgram(errorPacket(SHUTDOWN, '08S01', 'Server shutdown in progress'));
+    far.destroy();
+    return undefined;
   };
   const carryOut = async (message: Buffer) => {
     const command = message[4] ?? 0;
@@ -172,21 +201,27 @@ export function passMysql({ near, far, database, guard, deal }: Passage): void {
     if (command === CHANGE_USER) {
       guard?.loggedIn(textAt(message, 5));
       status = AUTOCOMMIT;
-      return exchange(changeFor(database, message));
+      return exchange(changeFor(enter, message));
     }
     if (command === RESET) return send(message, true);
     if ([QUERY, EXECUTE, EXECUTE_BATCH].includes(command)) {
       const text = command === QUERY ? message.toString('utf8', 5) : (prepared.get(message.readUInt32LE(5)) ?? '');
       const isInTransaction = (status & IN_TRANSACTION) !== 0 || (status & AUTOCOMMIT) === 0;
       const isCommit = (status & IN_TRANSACTION) !== 0 && COMMITS.test(text);
+      const xaVerb = [...text.matchAll(XA_VERB)].at(-1)?.[1];
+      if (xaVerb !== undefined && !/^recover$/i.test(xaVerb)) isInBranch = !/^(commit|rollback)$/i.test(xaVerb);
+      const conflict = isInBranch ? lockTimeout : deadlock;
       return deal({
         text: isCommit ? `commit by ${text}` : text,
         isInTransaction,
         send: (isHeard) => send(message, isHeard, text),
-        conflict,
+        fail,
+        conflict: xaVerb === undefined ? conflict : undefined,
       });
     }
-    const first = await exchange(command === INIT_DB ? packet(0, [INIT_DB], database) : message);
+    const first = await exchange(
+      command === INIT_DB ? packet(0, [INIT_DB], enter(message.toString('utf8', 5))) : message,
+    );
     if (command === PREPARE && first?.[4] === OK)
       for (const id of [first.readUInt32LE(5), LATEST]) prepared.set(id, message.toString('utf8', 5));
     return undefined;
@@ -196,7 +231,7 @@ export function passMysql({ near, far, database, guard, deal }: Passage): void {
     if (!isLoggedIn) guard?.loggedIn(textAt(message, 36));
     relay.inTurn(
       message.length,
-      isLoggedIn ? () => carryOut(message) : () => relay.toServer(loginFor(database, message, isTls)),
+      isLoggedIn ? () => carryOut(message) : () => relay.toServer(loginFor(enter, message, isTls)),
     );
     isLoggedIn = true;
   });

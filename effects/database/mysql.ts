@@ -2,7 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import type { Engine } from './engine.ts';
+import { branchIdOf } from './branches.ts';
+import type { Engine, Link } from './engine.ts';
 import { copyDatabase, copyRows, quoted, UNCHECKED } from './mysql-copy.ts';
 import { askForTls, passMysql } from './mysql-wire.ts';
 import { START_MS } from './premises.ts';
@@ -37,6 +38,13 @@ const CENSUS = [
       from ${schema}.global_variables where lower(variable_name) not like 'gtid%'`,
   ),
 ];
+
+/** `XA RECOVER` lists the branches of the whole server, which may be the user's. Only those count that the program has prepared. */
+async function preparedAmong(link: Link, tried: readonly string[]): Promise<readonly string[]> {
+  const listed = await link.rows('xa recover');
+  const ids = listed.map(({ data }) => branchIdOf(`0x${Buffer.from(data as Buffer).toString('hex')}`));
+  return tried.filter((xid) => ids.includes(branchIdOf(xid)));
+}
 
 export const MYSQL: Engine = {
   scheme: 'mysql',
@@ -111,9 +119,14 @@ export const MYSQL: Engine = {
     const link = await MYSQL.connect(account, template);
     await copyDatabase(link, template, name).finally(() => link.close());
   },
-  async checksums(link) {
+  async tables(link) {
     const listed = await link.rows("show full tables where table_type in ('BASE TABLE', 'SYSTEM VERSIONED')");
-    const tables = listed.map((row) => quoted(Object.values(row)[0]));
+    return listed.map((row) => quoted(Object.values(row)[0]));
+  },
+  prepared: preparedAmong,
+  rollbackOf: (xid) => `xa rollback ${xid}`,
+  async checksums(link) {
+    const tables = await MYSQL.tables(link);
     const rows = tables.length === 0 ? [] : await link.rows(`checksum table ${tables}`);
     return new Map(tables.map((table, turn) => [table, String(rows[turn]?.Checksum)]));
   },
@@ -123,7 +136,7 @@ export const MYSQL: Engine = {
   async drop(admin, name) {
     const others = `select id from information_schema.processlist where db = '${name}' and id <> connection_id()`;
     for (const { id } of await admin.rows(others)) await admin.rows(`kill ${id}`).catch(() => {});
-    await admin.rows(`drop database if exists ${name}`);
+    await admin.rows(`drop database if exists ${quoted(name)}`);
   },
   /** The table of InnoDB's transactions is a cache that stays old while it is polled, so the status is read. */
   async isBlocked(admin, name) {

@@ -34,6 +34,11 @@ function framed(type: string, body: Buffer): Buffer {
 }
 
 const [SYNC, FLUSH] = [framed('S', Buffer.alloc(0)), framed('H', Buffer.alloc(0))];
+/** A server that shuts down, as at a failover, sends this and closes the connection. */
+const SHUTDOWN = framed(
+  'E',
+  Buffer.from('SFATAL\0VFATAL\0C57P01\0Mterminating connection due to administrator command\0\0'),
+);
 const query = (sql: string): Buffer => framed('Q', Buffer.from(`${sql}\0`));
 /** Unlike a Query, it may stand in a pipeline. */
 const execution = (sql: string): Buffer =>
@@ -63,10 +68,12 @@ function guarded(message: Buffer, guard: Passage['guard']): Buffer {
   return type === 'Q' ? query(sql) : framed('P', Buffer.from(`${first}\0${sql}\0\0\0`));
 }
 
-/** Whichever database the program asks for, it gets its copy. */
-function startupFor(database: string, startup: Buffer, guard: Passage['guard']): Buffer {
+/** The program's first message, with the database that it gets in place of the one that it asks for. */
+function startupFor(enter: Passage['enter'], startup: Buffer, guard: Passage['guard']): Buffer {
   const words = startup.toString('utf8', 8, startup.length - 2).split('\0');
-  guard?.loggedIn(words.findLast((_, index) => index % 2 === 1 && words[index - 1] === 'user') ?? '');
+  const parameter = (name: string) => words.findLast((_, index) => index % 2 === 1 && words[index - 1] === name);
+  guard?.loggedIn(parameter('user') ?? '');
+  const database = enter(parameter('database') ?? parameter('user') ?? '');
   const others = words.filter((_, index) => words[index - (index % 2)] !== 'database');
   const parameters = Buffer.from(`${[...others, 'database', database].join('\0')}\0\0`);
   return framed('', Buffer.concat([startup.subarray(4, 8), parameters]));
@@ -112,7 +119,7 @@ function blockAfter(block: Block, text: string, tag: string): Block {
   return block === 'none' ? 'implicit' : block;
 }
 
-export function passPostgres({ near, far, database, guard, deal }: Passage): void {
+export function passPostgres({ near, far, enter, guard, deal }: Passage): void {
   const prepared = new Map<string, string>();
   const portals = new Map<string, string>();
   let [isStarted, isCopying, key] = [false, false, ''];
@@ -171,7 +178,7 @@ export function passPostgres({ near, far, database, guard, deal }: Passage): voi
     if (ASKS_FOR_ENCRYPTION.includes(code)) return void near.write('N');
     isStarted = true;
     if (code === CANCEL) relay.inTurn(0, () => cancelInOrder(far, message));
-    else far.write(startupFor(database, message, guard));
+    else far.write(startupFor(enter, message, guard));
   };
   /** The commit comes with the Sync. A Query has none, so it is put into a block. */
   const sendHeld = async (messages: readonly Buffer[], beforeCommit: () => Promise<void>) => {
@@ -202,6 +209,10 @@ export function passPostgres({ near, far, database, guard, deal }: Passage): voi
         const response = await exchange(messages, isHeard ? HEARD.all : HEARD.lost);
         if (isFlushed) block = blockAfter(block, statement, response.text);
         return response;
+      },
+      fail() {
+        relay.toProgram(SHUTDOWN);
+        far.destroy();
       },
       async conflict(isCommit) {
         if (isCommit) await exchange([execution('ROLLBACK'), FLUSH], HEARD.notifications);

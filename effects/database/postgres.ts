@@ -24,6 +24,8 @@ const SETTINGS = [
 const TABLES = `select format('%I.%I', nspname, relname) as name from pg_class join pg_namespace n on n.oid = relnamespace
   where relkind = 'r' and nspname !~ '^(pg_|information_schema$)' order by 1`;
 
+const PREPARED = 'select quote_literal(gid) as xid from pg_prepared_xacts where database = current_database()';
+
 const SETUP_MARK = 'made by a setup under finality test effects';
 
 /** Only a superuser may read `pg_authid` and `pg_file_settings`, and `pg_parameter_acl` came with version 15. */
@@ -50,12 +52,13 @@ const settings = (target: string, where: string): string => `
   where ${where}`;
 
 /** The queries for the statements that make a copy. A template hands on only what is inside it. */
-function copying(template: string, name: string): readonly string[] {
+function copying(template: string, copy: string): readonly string[] {
+  const name = `"${copy}"`;
   const row = `(select * from pg_database where datname = '${template}') d`;
   const role = `case when setrole <> 0 then format('role %s in ', setrole::regrole) end`;
   return [
     `select unnest(array[
-      format('create database ${name} template ${template} owner %s connection limit %s', datdba::regrole, datconnlimit),
+      format('create database ${name} template "${template}" owner %s connection limit %s', datdba::regrole, datconnlimit),
       'comment on database ${name} is ' || quote_literal(shobj_description(oid, 'pg_database')),
       case when datacl is not null then format('revoke all on database ${name} from public, %s', datdba::regrole) end
     ]) as sql from ${row}`,
@@ -129,8 +132,11 @@ export const POSTGRES: Engine = {
   async copy(admin, template, name) {
     for (const query of copying(template, name)) await runEach(admin, query);
   },
+  tables: async (link) => (await link.rows(TABLES)).map(({ name }) => String(name)),
+  prepared: async (link) => (await link.rows(PREPARED)).map(({ xid }) => String(xid)),
+  rollbackOf: (xid) => `rollback prepared ${xid}`,
   async checksums(link) {
-    const tables = (await link.rows(TABLES)).map(({ name }) => String(name));
+    const tables = await POSTGRES.tables(link);
     const sums = tables.map((table, turn) => `select ${turn}, sum(hashtextextended((t.*)::text, 0)) from ${table} t`);
     const rows = await link.rows(tables.length === 0 ? '' : `${sums.join(' union all ')} order by 1`);
     return new Map(tables.map((table, turn) => [table, String(rows[turn]?.sum)]));
@@ -144,7 +150,7 @@ export const POSTGRES: Engine = {
   routines: `select proname as name from pg_proc join pg_namespace n on n.oid = pronamespace
     where provolatile = 'v' and nspname !~ '^(pg_|information_schema$)'`,
   async drop(admin, name) {
-    await admin.rows(`drop database if exists ${name} with (force)`);
+    await admin.rows(`drop database if exists "${name}" with (force)`);
   },
   async isBlocked(admin, name) {
     const waiting = `select 1 from pg_stat_activity where datname = '${name}' and wait_event_type = 'Lock'`;

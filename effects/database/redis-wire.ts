@@ -13,6 +13,8 @@ export interface Request {
   readonly commands: readonly Words[];
   /** Resolves with the first line of the answer. The program gets the answer only if it `isHeard`. */
   send(isHeard: boolean): Promise<string>;
+  /** In its place, responds as a server does that has become a replica. */
+  fail(): Promise<unknown>;
   /** Sends a command of the harness on this connection, and so to the same numbered database. */
   ask(words: Words): Promise<string>;
 }
@@ -64,6 +66,8 @@ const STREAMS = /^(MONITOR|CLIENT REPLY)\b/i;
 /** Such a command must not take an item for a program that has left. */
 const BLOCKS = /^(B[LRZ]|XREAD|WAIT)/;
 
+const READ_ONLY = "READONLY You can't write against a read only replica.";
+
 export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
   let [isResp3, isPlain] = [false, false];
   let queued: Words[] | undefined;
@@ -88,6 +92,11 @@ export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
     awaited = undefined;
   });
 
+  const fail = async (isTransaction: boolean) => {
+    if (isTransaction) await exchange(encoded(['DISCARD']), false);
+    const error = isTransaction ? `EXECABORT Transaction discarded because of: ${READ_ONLY}` : READ_ONLY;
+    relay.toProgram(Buffer.from(`-${error}\r\n`));
+  };
   const carryOut = async (message: Buffer, words: Words) => {
     const [command = '', argument] = words;
     /** In RESP3 a subscription is answered by pushes, and the connection still takes other commands. */
@@ -104,6 +113,7 @@ export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
       await deal({
         commands,
         send: (isHeard) => exchange(message, isHeard),
+        fail: () => fail(commands.length > 1),
         ask: (own) => exchange(encoded(own), false),
       });
   };

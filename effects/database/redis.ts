@@ -4,8 +4,10 @@ import { connect, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Process } from '../../io/launch/process.ts';
-import type { CallEvent, StatementResponse } from '../history/events.ts';
+import type { CallEvent, StatementResponse, WorkerName } from '../history/events.ts';
+import { removesItem } from '../history/jobs.ts';
 import { placeOfStatement } from '../history/points.ts';
+import { hasFailed } from '../history/statements.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import { answerOf, claimIn, keysAwaitedBy, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';
 import type { Host } from './host.ts';
@@ -27,6 +29,8 @@ export class Redis extends Store {
   private readonly holders = new Map<string, number | undefined>();
   /** The connections on which a command is being dealt with, and whether another has come since. */
   private readonly busy = new Map<Socket, boolean>();
+  /** The workers that have removed a job by a blocking command, and have written nothing since. */
+  private readonly poppers = new Set<WorkerName | undefined>();
   private path = '';
   private kept: Promise<boolean> | undefined;
 
@@ -45,6 +49,7 @@ export class Redis extends Store {
   async restore(): Promise<boolean> {
     await this.drained();
     this.holders.clear();
+    this.poppers.clear();
     return (await this.kept) === true && this.carriesOut(['DEBUG', 'RELOAD', 'NOSAVE']);
   }
 
@@ -87,7 +92,7 @@ export class Redis extends Store {
     return String(answer).startsWith('+OK');
   }
 
-  private async dealWith({ commands, send, ask }: Request, near: Socket): Promise<void> {
+  private async dealWith({ commands, send, fail, ask }: Request, near: Socket): Promise<void> {
     const kind = kindOfCommands(commands);
     if (kind === 'upkeep') return this.recordIfJobTaken(commands, answerOf(await send(true)), near);
     const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
@@ -95,17 +100,28 @@ export class Redis extends Store {
       this.busy.delete(near);
       return send(isHeard).then(answerOf);
     };
+    const failed = () => {
+      this.busy.delete(near);
+      return fail();
+    };
     this.busy.set(near, false);
-    const event = await this.deal({ text, isInTransaction: false, send: sent }, near, ({ scrubbed }) => {
-      const shapes = commands.map((words) => shapeOfCommand(words, scrubbed));
-      const label = nameOf(shapes.join('; '));
-      return {
-        call: placeOfStatement(this.member, label),
-        label,
-        kind,
-        tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []),
-      };
-    });
+    const event = await this.deal(
+      { text, isInTransaction: false, send: sent, fail: failed },
+      near,
+      ({ scrubbed, workers }) => {
+        const shapes = commands.map((words) => shapeOfCommand(words, scrubbed));
+        const label = nameOf(shapes.join('; '));
+        return {
+          call: placeOfStatement(this.member, label),
+          label,
+          kind,
+          followsPop: this.poppers.has(workers.ownerOf(near)),
+          tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []),
+        };
+      },
+    );
+    if (kind === 'write' && event !== undefined && event.isRoutine !== true) this.poppers.delete(event.worker);
+    if (event?.fault && hasFailed(event)) return this.noticeFailedRelease(commands);
     const key = claimIn(commands[0] ?? []);
     if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, ask);
   }
@@ -121,6 +137,7 @@ export class Redis extends Store {
     /** Some libraries shuffle their queues, and add keys for priorities that cannot be printed. */
     const label = `${words[0]} ${tables.filter((key) => key !== '?').toSorted()[0] ?? '?'}`;
     const event = statementEvent({ host, member, near }, { label, kind: 'write', tables }, false);
+    if (removesItem(event)) this.poppers.add(event.worker);
     host.record({
       ...event,
       response,
@@ -135,6 +152,12 @@ export class Redis extends Store {
     const shape = shapeOfKey(this.host?.scrubbed(key) ?? key);
     const removed = (call: string) => [...call.matchAll(/(?:\(|; )(?:DEL|UNLINK|GETDEL|EVAL \w+) ([^ ;)]+)/g)];
     return this.host?.root?.points.some(({ call }) => removed(call).some(([, each]) => each === shape)) === true;
+  }
+
+  /** A lock whose release has not reached the server has no holder any more. */
+  private noticeFailedRelease(commands: readonly Words[]): void {
+    const releases = commands.filter(([command = '']) => /^(DEL|UNLINK|GETDEL|EVAL)/.test(command));
+    for (const key of releases.flat()) if (this.holders.has(key)) this.holders.set(key, undefined);
   }
 
   /** A lock that nobody will release turns one try away. Then time passes for it, so that the next try shows what follows. */

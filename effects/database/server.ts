@@ -15,6 +15,17 @@ const ENGINES: Readonly<Record<DatabaseKind, Engine>> = { postgres: POSTGRES, my
 
 const STOP_MS = 2_000;
 
+/** Runs the setup on this database. */
+type Seed = (template: string) => Promise<void>;
+
+/** The databases that the setup has created. */
+interface Further {
+  /** By the name of each. */
+  readonly templates: ReadonlyMap<string, string>;
+  /** The first of them takes the place of the first database. */
+  readonly replacesFirst: boolean;
+}
+
 const failure = (what: string, error: unknown): CouldNotRun =>
   error instanceof CouldNotRun
     ? error
@@ -34,6 +45,9 @@ export class DatabaseServer {
   private opened: Promise<{ readonly account: Account; readonly admin: Link }> | undefined;
   /** By `lacksRights` at the time when each was begun. */
   private readonly templates = new Map<boolean, Promise<string>>();
+  private further: Promise<Further> | undefined;
+  /** The databases that a server of the harness had before the setup. */
+  private builtIn: readonly string[] = [];
   private turn: Promise<unknown> = Promise.resolve();
 
   /** `parent`: the folder of the search, whose janitor also ends the server. */
@@ -63,21 +77,29 @@ export class DatabaseServer {
     return (await this.opened).account;
   }
 
-  /** Makes a database, and returns its name. The first call has the template filled by `seed`. */
-  async copy(seed: (template: string) => Promise<void>): Promise<string> {
-    await this.account();
-    const { engine, tenancy, templates, lacksRights } = this;
-    const seeded = async () => {
-      const name = await this.make((admin, each) => admin.rows(engine.creation(each, tenancy?.login?.user)));
-      await seed(name).catch((error: unknown) => Promise.reject(failure('the setup of the database was ended', error)));
-      /** As warnings of the runs, these also reach the report that is merged from shards. */
-      for (const change of await this.takeChanges()) tenancy?.warnings.add(change);
-      return name;
-    };
-    const making = templates.get(lacksRights) ?? seeded();
-    templates.set(lacksRights, making);
-    const template = await making;
-    return this.make(async (admin, name) => engine.copy(admin, template, name, await this.login()));
+  /**
+   * Makes the databases of one deployment, and returns their names, that of the first one first. The first call has the template
+   * filled by `seed`. A further database keeps its name, so a server that has one serves one deployment at a time.
+   */
+  async copy(seed: Seed): Promise<readonly string[]> {
+    const template = await this.template(seed);
+    this.further ??= this.keepFurther(template);
+    const { templates, replacesFirst } = await this.further;
+    const names = replacesFirst ? [] : [await this.copyOf(template)];
+    for (const [name, each] of templates) names.push(await this.copyOf(each, name));
+    return names;
+  }
+
+  /** The same for a user of the server that has only one database, and runs several deployments at once. */
+  async copyOfFirst(seed: Seed): Promise<string> {
+    return this.copyOf(await this.template(seed));
+  }
+
+  /** The databases that the setup has created so far. On the user's server it may create none. */
+  async furtherDatabases(): Promise<readonly string[]> {
+    if (this.tenancy !== undefined) return [];
+    const isNew = (name: string) => !this.builtIn.includes(name) && !this.made.has(name);
+    return (await this.databases()).filter((name) => isNew(name) && /^[\w-]+$/.test(name)).toSorted();
   }
 
   /** What has changed on the user's server since this was last asked. */
@@ -109,8 +131,50 @@ export class DatabaseServer {
     return done;
   }
 
-  private async make(create: (admin: Link, name: string) => Promise<unknown>): Promise<string> {
-    const name = `${this.prefix}_${++this.copies}`;
+  private async databases(): Promise<readonly string[]> {
+    return (await this.inTurn((admin) => admin.rows(this.engine.databases))).map(({ name }) => String(name));
+  }
+
+  private async template(seed: Seed): Promise<string> {
+    await this.account();
+    const { engine, tenancy, templates, lacksRights } = this;
+    const seeded = async () => {
+      if (tenancy === undefined) this.builtIn = await this.databases();
+      const name = await this.make((admin, each) => admin.rows(engine.creation(each, tenancy?.login?.user)));
+      await seed(name).catch((error: unknown) => Promise.reject(failure('the setup of the database was ended', error)));
+      /** As warnings of the runs, these also reach the report that is merged from shards. */
+      for (const change of await this.takeChanges()) tenancy?.warnings.add(change);
+      return name;
+    };
+    const making = templates.get(lacksRights) ?? seeded();
+    templates.set(lacksRights, making);
+    return making;
+  }
+
+  /** Turns each further database into a template. `first` is the template of the first. */
+  private async keepFurther(first: string): Promise<Further> {
+    const names = await this.furtherDatabases();
+    const withTables: string[] = [];
+    for (const name of names.length === 0 ? [] : [first, ...names]) {
+      const link = await this.engine.connect(await this.account(), name);
+      if ((await this.engine.tables(link).finally(() => link.close())).length > 0) withTables.push(name);
+    }
+    /** A script such as `create database shop; \c shop; create table …` means no second database, so `shop` becomes the first. */
+    const only = withTables.length === 1 ? names.find((name) => name === withTables[0]) : undefined;
+    const templates = new Map<string, string>();
+    for (const name of new Set([only ?? [], names].flat())) templates.set(name, await this.copyOf(name));
+    for (const name of names) await this.inTurn((admin) => this.engine.drop(admin, name));
+    return { templates, replacesFirst: only !== undefined };
+  }
+
+  private copyOf(template: string, name?: string): Promise<string> {
+    return this.make(async (admin, copy) => this.engine.copy(admin, template, copy, await this.login()), name);
+  }
+
+  private async make(
+    create: (admin: Link, name: string) => Promise<unknown>,
+    name = `${this.prefix}_${++this.copies}`,
+  ): Promise<string> {
     this.made.add(name);
     await this.inTurn((admin) => create(admin, name)).catch((error: unknown) =>
       Promise.reject(failure('no database could be made', error)),

@@ -27,7 +27,7 @@ export interface Passing {
 /** A statement's event before it is known what becomes of it. */
 export function statementEvent(
   { host, member, near }: Pick<Passing, 'host' | 'member' | 'near'>,
-  { label, kind, tables }: Pick<Named, 'label' | 'kind' | 'tables'>,
+  { label, kind, tables, branch }: Pick<Named, 'label' | 'kind' | 'tables' | 'branch'>,
   isInTransaction: boolean,
 ): CallEvent {
   return {
@@ -36,7 +36,7 @@ export function statementEvent(
     to: member,
     label,
     isStatement: true,
-    access: { kind, tables, connection: near.remotePort, isInTransaction },
+    access: { kind, tables, connection: near.remotePort, isInTransaction, ...(branch && { branch }) },
     worker: host.workers.ownerOf(near),
     incarnation: host.incarnation,
     phase: host.phase,
@@ -75,7 +75,8 @@ export async function passStatement(
     host.polls.learnRoutine(named.transaction ?? named.call);
     Object.assign(event, { isRoutine: true });
   }
-  return isRecorded && event.fault !== 'serialization-failure' ? event : undefined;
+  if (hasChangedRows(event)) host.polls.noticeChange(named.call);
+  return isRecorded ? event : undefined;
 }
 
 async function recordAndSend(passing: Passing, named: Named, event: CallEvent): Promise<void> {
@@ -86,7 +87,7 @@ async function recordAndSend(passing: Passing, named: Named, event: CallEvent): 
   const isWatched = host.isTrying || event.phase !== undefined;
   if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
   const isRoutine = worker !== undefined && isWorkerRoutine(host, named);
-  const isPoint = !noticePoll(host, named) && !isRoutine && kind !== 'upkeep';
+  const isPoint = !isCommitOfPoll(host, named) && !isRoutine && kind !== 'upkeep';
 
   if (isPoint) await host.meet({ place, label, isWrite: kind !== 'read', worker, isGone });
   const waits = isDurable(kind, statement.isInTransaction) ? WAITS : (['a slow request'] as const);
@@ -99,8 +100,13 @@ async function recordAndSend(passing: Passing, named: Named, event: CallEvent): 
   host.record(
     Object.assign(event, { fault, exposure, outcome: fault === null ? 'ok' : 'unknown' }, isRoutine && { isRoutine }),
   );
-  if (fault !== null) host.disturbed(0);
+  if (fault === null) noticeRepeat(host, named);
+  else host.disturbed(0);
   if (fault === 'serialization-failure') return void (await statement.conflict?.(kind === 'commit'));
+  if (fault === 'error-before') {
+    event.endedAt = preciseTime();
+    return void (await statement.fail());
+  }
 
   if (fault !== 'kill-before' && fault !== 'request-lost') {
     const mayMeetBeforeCommit = commit !== undefined && fault === null && !statement.isInTransaction && !isRoutine;
@@ -127,15 +133,13 @@ function noteResponse(event: CallEvent, response: StatementResponse): void {
   event.reply = isLost ? `${server} had answered ${response.text}` : response.text;
 }
 
-/** Tells the run of a statement that an idle program might repeat. Returns whether it is the commit of a known poll. */
-function noticePoll({ polls }: Host, { call, commit, transaction }: Named): boolean {
-  if (transaction !== undefined) {
-    polls.noticeCommit(transaction);
-    return polls.isKnownPoll(transaction);
-  }
-  polls.noticeCall(call);
-  if (commit !== undefined) polls.noticeCall(commit.call);
-  return false;
+const isCommitOfPoll = ({ polls }: Host, { transaction }: Named): boolean =>
+  transaction !== undefined && polls.isKnownPoll(transaction);
+
+/** Tells the run of a statement that an idle program might repeat. One that has got a fault is repeated for that reason. */
+function noticeRepeat({ polls }: Host, { call, commit, transaction }: Named): void {
+  if (transaction !== undefined) polls.noticeCommit(transaction);
+  else for (const place of [call, commit?.call ?? []].flat()) polls.noticeCall(place);
 }
 
 /** A stored failure may name a statement of the worker's routine, which then stays a fault point. */
@@ -147,27 +151,29 @@ function isWorkerRoutine({ polls, schedule, root }: Host, { call, transaction }:
 }
 
 function faultsFor(passing: Passing, named: Named, isOfWorker: boolean): readonly StatementFault[] {
-  const { host, statement, isPruned } = passing;
+  const { host, member, statement, isPruned } = passing;
   /** A stored failure may name a fault that pruning leaves out. */
   const isScheduled = (name: StatementFault) =>
     host.schedule.some(({ at, fault }) => fault === name && parsePoint(at).place === named.call);
-  const faults = [
+  /** In Redis, most commands of a worker are the bookkeeping of its library. */
+  const isBookkeeping = isOfWorker && member === 'redis' && !writesRecord(host, named);
+  /** The statement that takes a job is the worker's routine, and gets no kill after it. So a worker is also killed before its writes. */
+  const isKilledBefore = isOfWorker && !isBookkeeping && isDurable(named.kind, statement.isInTransaction);
+  const faults = new Set([
     ...faultsAt(named.kind, statement.isInTransaction, isPruned),
     ...faultsAt(named.kind, statement.isInTransaction, false).filter(isScheduled),
-    ...(isOfWorker && isDurable(named.kind, statement.isInTransaction) ? faultsBeforeJobWrite(passing, named) : []),
-  ];
-  return allowed([...new Set(faults)], host.spec);
+    ...(isKilledBefore ? (['kill-before'] as const) : []),
+  ]);
+  if (statement.conflict === undefined) faults.delete('serialization-failure');
+  /** Many queues lose a job whose receipt they cannot note, and no code of the user can prevent that. A report names this limit. */
+  if (isBookkeeping && named.followsPop === true && !removesItem(named))
+    for (const fault of ['request-lost', 'error-before'] as const) faults.delete(fault);
+  return allowed([...faults], host.spec);
 }
 
-/**
- * The statement that takes a job is the worker's routine, and gets no kill after it. So a worker is also killed before its writes,
- * and loses them on the way, which for the last one is a lost acknowledgement. In Redis most commands of a worker are the
- * bookkeeping of its library, so only those get these faults that write a counted record or remove a job.
- */
-function faultsBeforeJobWrite({ host, member }: Passing, named: Named): readonly StatementFault[] {
-  const queries = countedEffectsOf(host.spec).map((effect) => routeOf(effect, 'list')?.run);
+/** Whether the command writes a key that a book or a list reads. */
+function writesRecord({ spec }: Host, { tables }: Named): boolean {
+  const queries = countedEffectsOf(spec).map((effect) => routeOf(effect, 'list')?.run);
   const recordWords = wordsOfQuery(queries.join(' '));
-  const writesRecord = named.tables.some((key) => recordWords.has(key.replace(/:.*/, '').toLowerCase()));
-  if (member === 'database' || writesRecord) return ['kill-before', 'request-lost'];
-  return removesItem(named) ? ['request-lost'] : [];
+  return tables.some((key) => recordWords.has(key.replace(/:.*/, '').toLowerCase()));
 }

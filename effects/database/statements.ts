@@ -33,7 +33,7 @@ export function nameOf(shape: string): string {
 export type Kind = StatementKind;
 
 const UPKEEP =
-  /^($|(begin(?! not atomic)|start transaction|rollback|savepoint|release|set|show|reset|use|discard|deallocate|listen|unlisten|fetch|close)\b|select (\?|(pg_catalog\.)?version\(\)|@@)(?!.*\bfrom\b))/i;
+  /^($|(begin(?! not atomic)|start transaction|xa (start|begin|end)|rollback|savepoint|release|set|show|reset|use|discard|deallocate|listen|unlisten|fetch|close)\b|select (\?|(pg_catalog\.)?version\(\)|@@)(?!.*\bfrom\b))/i;
 /** A driver looks up types and columns. */
 const CATALOG =
   /^(select|with)\b(?!.*\b(insert|update|delete)\b).*\b(from|join) [("`]*(pg_(catalog|type|class|attribute|index)|information_schema)\b/i;
@@ -42,7 +42,7 @@ const READ = /^select .*? from [\w."`]+(?![\w."`]| ?\()/i;
 /** What makes a statement that begins with `with` more than a read. */
 const WRITING = /\b(into|(?<!(for|key) )update|delete)\b|\bfrom [\w."`]+ ?\(/i;
 const isRead = (part: string): boolean =>
-  READ.test(WRITING.test(part) ? part : part.replace(/^with .*?(?=\bselect )/i, ''));
+  /^xa recover\b/i.test(part) || READ.test(WRITING.test(part) ? part : part.replace(/^with .*?(?=\bselect )/i, ''));
 /** The functions of the server itself that change something. */
 const ACTING = /\b(pg_(try_)?advisory\w+|(get|release)_lock|nextval|setval|pg_notify) ?\(/i;
 
@@ -94,7 +94,13 @@ export function tablesOf(shape: string, kind: 'read' | 'write'): Tables {
   return { isRead: kind === 'read' && !LOCKING.test(shape), names: [...new Set(names)] };
 }
 
-export type StatementFault = 'kill-after' | 'reply-lost' | 'serialization-failure' | 'kill-before' | 'request-lost';
+export type StatementFault =
+  | 'kill-after'
+  | 'reply-lost'
+  | 'serialization-failure'
+  | 'kill-before'
+  | 'request-lost'
+  | 'error-before';
 
 /** What it has written outlasts a crash. */
 export const isDurable = (kind: Kind, isInTransaction: boolean): boolean =>
@@ -106,5 +112,6 @@ export function faultsAt(kind: Kind, isInTransaction: boolean, isPruned: boolean
   return [
     ...(isDurable(kind, isInTransaction) || !isPruned ? (['kill-after', 'reply-lost'] as const) : []),
     ...(mayConflict ? (['serialization-failure'] as const) : []),
+    ...(isDurable(kind, isInTransaction) ? (['request-lost', 'error-before'] as const) : []),
   ];
 }

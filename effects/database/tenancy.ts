@@ -24,6 +24,8 @@ function remedyFor(reached: string): string {
 }
 
 const MAKES_LOGIN = /\bcreate\s+(or\s+replace\s+)?(user|role|group)\b/i;
+/** Every login may list and decide the XA branches of the whole server, so a recovery under test would roll back those of others. */
+const LISTS_BRANCHES = /(^|;|\*\/)\s*xa\s+recover\b/i;
 
 export class Tenancy {
   readonly warnings = new Set<string>();
@@ -112,6 +114,7 @@ export class Tenancy {
       },
       refusalOf: (text) => {
         latest = text;
+        if (this.kind === 'mysql' && LISTS_BRANCHES.test(text)) return refuse('the whole server by XA RECOVER');
         if (isOwn && !this.open.some((name) => text.includes(name))) return undefined;
         const reached = trespassIn(text, this.kind, database, isOwn ? this.open : this.others, this.logins);
         if (reached === undefined && MAKES_LOGIN.test(text)) this.makingLogins.add(text.toLowerCase());

@@ -7,7 +7,7 @@ import { reportsChangedRows } from '../history/statements.ts';
 import type { Statement } from './engine.ts';
 
 /** Without autocommit, MySQL is always in a transaction, so only the text shows where one ends. */
-const ENDS_TRANSACTION = /^\s*(commit|end|rollback(?!.*\bto\b))\b/i;
+const ENDS_TRANSACTION = /^\s*((xa\s+)?(commit|rollback(?!.*\bto\b))|end)\b/i;
 
 interface Sent {
   readonly text: string;

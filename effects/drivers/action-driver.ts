@@ -12,6 +12,7 @@ import type { Action, Effect } from '../file/spec.ts';
 import { type CallEvent, callsIn, type WorkerName } from '../history/events.ts';
 import type { Snapshot } from '../history/history.ts';
 import type { Sighting } from '../history/records.ts';
+import { decidesBranch } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import type { Call } from '../provider/request.ts';
@@ -165,15 +166,22 @@ export class ActionDriver implements Driver {
       this.spared = [...beforeDowntime, ...points.slice(firstPointOfHorizon)].map(({ id }) => id);
   }
 
-  /** Whether a call has changed something at a provider after that time, or all writes to some book came after it. */
+  /**
+   * Whether the program has gone on with the order after that time: it has changed something at a provider, decided a branch, or
+   * exchanged the order's id at a port, or all writes to some book came then.
+   */
   private hasMadeEffectSince(time: number): boolean {
     const { spec, events, polls, faults } = this.context;
     const isLater = (call: CallEvent) => timeOf(call) > time;
     const isAfterPreparation = (call: CallEvent) => timeOf(call) > faults.firstTriedAt;
     const books = countedEffectsOf(spec).filter(({ at }) => at === undefined);
     const writesByBook = books.map((book) => writersOf(book, events, polls.isPoll).filter(isAfterPreparation));
-    const hasChangedProvider = callsIn(events).some((call) => isLater(call) && call.changes.length > 0);
-    return hasChangedProvider || writesByBook.some((writes) => writes.length > 0 && writes.every(isLater));
+    const isWork = (call: CallEvent) =>
+      call.changes.length > 0 || decidesBranch(call) || call.exchange === 'order' || call.exchange === 'push';
+    return (
+      callsIn(events).filter(isLater).some(isWork) ||
+      writesByBook.some((writes) => writes.length > 0 && writes.every(isLater))
+    );
   }
 
   /**

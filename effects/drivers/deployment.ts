@@ -46,6 +46,10 @@ export class Deployment {
   readonly workers = new Map<WorkerName, Program>();
   /** For each connection of the program that was looked up, the worker that has it. */
   readonly callers = new WeakMap<Socket, WorkerName | undefined>();
+  /** The commands that are not under test, such as a `list` or a service. */
+  readonly bystanders: Program[] = [];
+  /** For each connection to a port under `allow` that was looked up, whether one of those has it. */
+  readonly bystanderConnections = new WeakMap<Socket, boolean>();
   /** The statements and transactions that the worker has sent before any job was queued. */
   readonly routine = new Set<string>();
   /** The starts of actions that are commands. */

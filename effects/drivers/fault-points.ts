@@ -9,7 +9,7 @@
 import type { FaultName, FaultSchedule } from '../../harness/search/faults.ts';
 import { Injector } from '../../harness/search/injector.ts';
 import { preciseTime } from '../../io/clock.ts';
-import { inScope, isProviderWrite, parsePoint } from '../history/points.ts';
+import { exchangeAt, inScope, isProviderWrite, parsePoint } from '../history/points.ts';
 import type { Arrival } from '../sandbox/callers.ts';
 
 export interface Scope {
@@ -33,6 +33,7 @@ export class FaultPoints {
   private scope: Scope | null = null;
   /** A query of the harness is under way. */
   isQuerying = false;
+  private isAskingProgram = false;
   /** The ids of the points that are at calls of the worker. */
   readonly ofWorker = new Set<string>();
   /** The ids of the points that were made while `isLate` held. */
@@ -70,11 +71,12 @@ export class FaultPoints {
   }
 
   /**
-   * Runs a query that the program answers. Its reads get no faults. Calls of the worker and writes to providers are no part of
-   * it, and still do.
+   * Runs a query that the program or a command answers. Its reads get no faults. Calls of the worker and writes to providers are
+   * no part of it, and still do. So do the program's exchanges at a port under `allow`, unless the query `asksProgram`.
    */
-  async duringQuery<T>(work: () => Promise<T>): Promise<T> {
+  async duringQuery<T>(work: () => Promise<T>, asksProgram = true): Promise<T> {
     this.isQuerying = true;
+    this.isAskingProgram = asksProgram;
     try {
       return await work();
     } finally {
@@ -83,7 +85,7 @@ export class FaultPoints {
   }
 
   /** Told who has made a call, before its place is offered. */
-  noticeCaller({ place, worker }: Arrival): void {
+  noticeCaller({ place, worker }: Pick<Arrival, 'place' | 'worker'>): void {
     if (worker === undefined) this.placesOfWorker.delete(place);
     else this.placesOfWorker.add(place);
   }
@@ -94,7 +96,8 @@ export class FaultPoints {
     /** The place may also name a concurrent request, as in `charge.do and refund`. */
     const call = parsePoint(place).place;
     const isOfWorker = this.placesOfWorker.has(call);
-    const isPartOfQuery = this.isQuerying && !isOfWorker && !isProviderWrite(call);
+    const mayServeQuery = exchangeAt(call) === undefined ? !isProviderWrite(call) : this.isAskingProgram;
+    const isPartOfQuery = this.isQuerying && !isOfWorker && mayServeQuery;
     this.latestIds.delete(place);
     if (scope === null || isPartOfQuery || this.conditions.isSpared(place)) return undefined;
     const due = injector.at(inScope(scope.name, place), scope.isSpared ? [] : faults);

@@ -1,7 +1,8 @@
 /**
  * Finds what the program sends by itself, whatever the client does. How often such a call comes depends on the speed of the
  * machine. So no schedule could name one of them, and they get no faults. There are two kinds:
- * - A *poll* is a call or a transaction that comes more than once while no request is open.
+ * - A *poll* is a call or a transaction that comes more than once while no request is open. A statement that changes rows may be
+ *   work for an order, so it is a poll, such as a heartbeat, only if it comes more often than there are orders.
  * - The worker's *routine* is all that it sends after its start, before any job exists.
  *
  * Every transaction ends with the same COMMIT, so it is known by a *fingerprint*, which is a digest of its statements.
@@ -21,8 +22,8 @@ class Repeats {
     return this.counts.has(name);
   }
 
-  isRepeated(name: string): boolean {
-    return (this.counts.get(name) ?? 0) > 1;
+  isRepeated(name: string, moreOftenThan = 1): boolean {
+    return (this.counts.get(name) ?? 0) > moreOftenThan;
   }
 
   get repeated(): readonly string[] {
@@ -35,6 +36,8 @@ interface Conditions {
   isIdle(): boolean;
   /** Whatever the program does at the moment comes from one of its slow timers. */
   isLate(): boolean;
+  /** For how many orders the client has sent requests. */
+  orderCount(): number;
 }
 
 export class Polls {
@@ -44,6 +47,8 @@ export class Polls {
   private readonly calls = new Repeats();
   /** Only the calls that have come soon after some news. Their timer is so fast that it may also fire during a request. */
   private readonly quickCalls = new Repeats();
+  /** The places of the statements that have changed rows. */
+  private readonly changing = new Set<string>();
   private readonly transactions = new Repeats();
   private readonly knownTransactions: readonly string[];
   private readonly conditions: Conditions;
@@ -59,10 +64,10 @@ export class Polls {
   }
 
   /** Whether the idle program polls by the call at this place, such as `sql(select …)`. */
-  readonly isPolled = (place: string): boolean => this.quickCalls.isRepeated(place);
+  readonly isPolled = (place: string): boolean => this.quickCalls.isRepeated(place, this.roundsOfWork(place));
 
   /** Whether it has repeated that call, if only on a slow timer. */
-  readonly isRepeated = (place: string): boolean => this.calls.isRepeated(place);
+  readonly isRepeated = (place: string): boolean => this.calls.isRepeated(place, this.roundsOfWork(place));
 
   /** Whether a recorded call is a polling statement, or a part of the worker's routine. */
   readonly isPoll = ({ isStatement, isRoutine, to, label }: CallEvent): boolean =>
@@ -96,6 +101,11 @@ export class Polls {
     if (!this.conditions.isLate() || this.quickCalls.has(place)) this.quickCalls.count(place);
   }
 
+  /** Told of each statement that has changed rows. */
+  noticeChange(place: string): void {
+    this.changing.add(place);
+  }
+
   /** Told of each commit, with the fingerprint of its transaction. */
   noticeCommit(fingerprint: string): void {
     if (this.conditions.isIdle()) this.transactions.count(fingerprint);
@@ -107,5 +117,10 @@ export class Polls {
    */
   isKnownPoll(fingerprint: string): boolean {
     return this.knownTransactions.includes(fingerprint);
+  }
+
+  /** How often the call may come without being a poll. */
+  private roundsOfWork(place: string): number {
+    return this.changing.has(place) ? Math.max(1, this.conditions.orderCount()) : 1;
   }
 }

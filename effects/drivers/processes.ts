@@ -55,7 +55,9 @@ export class Processes {
 
   /** A service stands for another machine, so no power cut hits it. */
   startService(command: string, values: Values): Program {
-    return this.launch({ ...launchOf(this.setting, command, {}, values), isObserver: true }, {});
+    const program = this.launch({ ...launchOf(this.setting, command, {}, values), isObserver: true }, {});
+    this.setting.deployment.bystanders.push(program);
+    return program;
   }
 
   private launch(launch: ReturnType<typeof launchOf>, handlers: Omit<Handlers, 'flooded'>): Program {
@@ -77,6 +79,7 @@ export class Processes {
   async runHelper(name: string, command: string, values = this.setting.values, timesTheLimit = 1): Promise<string> {
     this.watchdog.watch(`"${name}"`, false, timesTheLimit);
     const program = this.start(command, {}, values);
+    this.setting.deployment.bystanders.push(program);
     program.process.child.stdin?.end();
     const { code, text } = await this.watchdog.until(program.exited);
     if (code !== 0) throw new CouldNotRun('adapter', `"${name}" ${text}: ${program.said}`);

@@ -4,6 +4,7 @@
  */
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { check, type Violation } from '../check/check.ts';
+import { isLocal } from '../file/spec.ts';
 import type { Operation, Snapshot } from '../history/history.ts';
 import { isSql } from '../history/records.ts';
 import { countedEffectsOf } from '../history/writers.ts';
@@ -33,8 +34,11 @@ export const recordsOf = ({ spec }: Pick<RunParts, 'spec'>) => [
 export async function readMidway(context: RunParts, observer: Observer): Promise<Snapshot | CouldNotRun> {
   const { faults, log, watchdog } = context;
   const read = () => observer.read('idle');
+  const records = recordsOf(context);
   try {
-    return await (recordsOf(context).every(isSql) ? read() : log.aside('query', faults.duringQuery(read)));
+    if (records.every(isSql)) return await read();
+    const asksProgram = records.some(({ routes }) => routes.some((route) => route.verb === 'list' && !isLocal(route)));
+    return await log.aside('query', faults.duringQuery(read, asksProgram));
   } catch (error) {
     if (error instanceof CouldNotRun) return error;
     throw error;

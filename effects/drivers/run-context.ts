@@ -21,7 +21,7 @@ import type { Grain } from '../file/lengths.ts';
 import { Lookups, nearestOf } from '../file/lookups.ts';
 import { longOutageOf, type OutageLimits, usualOutageOf } from '../file/outages.ts';
 import type { Action, Spec } from '../file/spec.ts';
-import type { Event, Exposure, Phase, WorkerName } from '../history/events.ts';
+import { type Event, type Exposure, orderCountIn, type Phase, type WorkerName } from '../history/events.ts';
 import type { Gaps } from '../history/gaps.ts';
 import type { History } from '../history/history.ts';
 import { queryFor } from '../history/records.ts';
@@ -36,6 +36,7 @@ import { EventLog } from './event-log.ts';
 import { FaultPoints } from './fault-points.ts';
 import { scrubbedIn, valueIn } from './placeholders.ts';
 import { Polls } from './polls.ts';
+import { PortFaults } from './port-faults.ts';
 import { Processes } from './processes.ts';
 import type { Baseline, RunOptions, Watcher } from './run-options.ts';
 import { startServices } from './services.ts';
@@ -119,6 +120,7 @@ export class RunContext {
     this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routine, {
       isIdle: () => this.phase === 'background' && !this.faults.isQuerying,
       isLate: () => this.scheduler.isLate,
+      orderCount: () => orderCountIn(this.events),
     });
     this.lookups = new Lookups(spec);
     this.provider = new Provider(this);
@@ -263,7 +265,8 @@ export class RunContext {
         const why = `the program tried to reach ${name}, which the file does not name${nearestOf(name, hosts)}: add a service with this "host"`;
         this.refuse(new CouldNotRun('adapter', why));
       },
-      refused: (why) => this.refuse(new CouldNotRun('target', why)),
+      refused: (why, fault = 'target') => this.refuse(new CouldNotRun(fault, why)),
+      exchanges: new PortFaults(this),
     };
   }
 

@@ -11,7 +11,7 @@ import { MINUTE, SECOND } from '../file/lengths.ts';
 import { retryWindowOf } from '../file/lifetimes.ts';
 import { allowed, isLocal, routeOf } from '../file/spec.ts';
 import { countsOf } from '../history/counts.ts';
-import { callsIn, changesIn, type Event, hasStoredError, PROGRAM } from '../history/events.ts';
+import { callsIn, changesIn, type Event, hasStoredError, isPortCall, PROGRAM } from '../history/events.ts';
 import type { Operation, OperationOutcome, RecordReading, Snapshot } from '../history/history.ts';
 import { sameOf } from '../provider/ledger.ts';
 import { memoryHint, type Program } from '../sandbox/program.ts';
@@ -111,7 +111,10 @@ export class ScriptDriver implements Driver {
     while (restarts <= spec.limits.restarts) {
       const [faultsBefore, firstEvent] = [faults.injectedCount, events.length];
       this.lastStart = await this.runOnce();
-      const claim = await this.takeClaim(this.lastStart);
+      const wasCutOff = callsIn(events.slice(firstEvent)).some(
+        (call) => isPortCall(call) && call.fault !== null && call.worker === undefined,
+      );
+      const claim = await this.takeClaim(this.lastStart, wasCutOff);
       this.claims.push(claim);
       if (claim !== 'unknown' || watchdog.problem !== undefined) return;
       /** A start that a fault has cut short does not count against the program. */
@@ -175,11 +178,13 @@ export class ScriptDriver implements Driver {
 
   /**
    * Reads and logs the claim of a start that has ended. The fault `kill-at-exit` is simulated here: the work stays, but the
-   * claim is lost.
+   * claim is lost. A script that `wasCutOff` from a port under `allow` has left work there whose end it cannot know, such as a
+   * workflow. So only its success counts as a claim.
    */
-  private async takeClaim(program: Program): Promise<ScriptClaim> {
+  private async takeClaim(program: Program, wasCutOff: boolean): Promise<ScriptClaim> {
     const { spec, lookups, faults, log, deployment } = this.context;
-    const claim = claimOf(program, spec);
+    const claimed = claimOf(program, spec);
+    const claim = wasCutOff && claimed !== 'done' ? 'unknown' : claimed;
     if (program.isKilled) return claim;
     lookUpOutcomeTexts(program, spec, lookups);
     if (claim !== 'unknown' && faults.offer('exit', allowed(['kill-at-exit'], spec)) !== undefined) {
@@ -188,7 +193,7 @@ export class ScriptDriver implements Driver {
       await deployment.machine?.afterKill();
       return 'unknown';
     }
-    const exit = `${program.exit?.text}, which means "${claim}"`;
+    const exit = `${program.exit?.text}${claim === claimed ? '' : ' after the cut'}, which means "${claim}"`;
     const text = program.error === undefined ? exit : `${exit}; stderr: ${program.error}`;
     log.record({ type: 'note', kind: 'other', party: PROGRAM, text, retold: `the program ${exit}` });
     /** Beside a worker, only luck would say where in a job the cut comes. */
@@ -236,7 +241,7 @@ export class ScriptDriver implements Driver {
   private whyNothingSeen(): string | undefined {
     const { isFaultless, events } = this.context;
     const isListed = this.snapshots.some(({ records }) => records.some(({ changes }) => changes.length > 0));
-    if (!isFaultless || callsIn(events).length > 0 || isListed) return undefined;
+    if (!isFaultless || !callsIn(events).every(isPortCall) || isListed) return undefined;
     return `the program made no call that reached the harness; it ${this.lastExit()}${memoryHint()}`;
   }
 

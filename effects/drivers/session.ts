@@ -5,7 +5,16 @@
  */
 import { preciseTime } from '../../io/clock.ts';
 import { isFirst, routeText, type ServerSpec, type WritingVerb } from '../file/spec.ts';
-import { type CallEvent, CLIENT, callsIn, isFault, NO_REPLY, type Outcome, PROGRAM } from '../history/events.ts';
+import {
+  type CallEvent,
+  CLIENT,
+  callsIn,
+  isFault,
+  isToOwnStore,
+  NO_REPLY,
+  type Outcome,
+  PROGRAM,
+} from '../history/events.ts';
 import { hasFaultAtWorker } from '../history/jobs.ts';
 import { BackgroundWork } from './background-work.ts';
 import { type Client, type ClientOf, type Message, pathOf, type Sending } from './client.ts';
@@ -163,7 +172,7 @@ export class Session {
     const isOwn = (call: CallEvent) => call.subject === name && call.effect === effect.name;
     const firstTry = calls.findIndex((call) => call.from === CLIENT && isOwn(call));
     const hasMetOtherRequest = calls.slice(firstTry).some((call) => call.from === CLIENT && !isOwn(call));
-    const hasFaultAtProvider = calls.some(({ fault, isStatement }) => fault !== null && !isStatement);
+    const hasFaultAtProvider = calls.some((call) => call.fault !== null && !isToOwnStore(call));
     const hasTimePassed = time?.jumpMs !== undefined;
     const mayBeDecidedOtherwise = hasMetOtherRequest || hasFaultAtProvider || hasTimePassed;
     return hasFaultAtWorker(events) || !mayBeDecidedOtherwise;

@@ -54,7 +54,7 @@ export function flowsOf(file: EffectsFile): Pick<Spec, 'given' | 'actions' | 'bo
       place: ['books', name],
       routes: [routeFrom('list', list)],
       optional: effects[name]?.optional,
-      atLeastOnce: effects[name]?.atLeastOnce,
+      atLeastOnce: (typeof list === 'string' ? undefined : list.atLeastOnce) ?? effects[name]?.atLeastOnce,
     })),
     always: Object.entries(always).map(([name, { unchangedAfter, eventually, ...query }]) => ({
       name,

@@ -1,5 +1,6 @@
 /** The effects file as it is written. docs/guides/effects.md explains it; `spec.ts` checks what a schema cannot. */
 import * as z from 'zod';
+import { allow } from './allow-schema.ts';
 import { KEY_FORMS, MEANINGS } from './answer-schema.ts';
 import { FLOW_MEMBERS } from './flow-schema.ts';
 import {
@@ -108,6 +109,12 @@ const bookObject = listObject.omit({ bind: true, absent: true }).extend({
     .optional()
     .describe(
       "In `books`, a JSON pointer to an item's amount, in the provider's unit. It must be what was taken, or what is left after refunds.",
+    ),
+  atLeastOnce: z
+    .boolean()
+    .optional()
+    .describe(
+      'In `books`, `true` says that the record may have duplicates, as the messages of an outbox may. It must not be missing.',
     ),
 });
 
@@ -269,15 +276,7 @@ export const effectsFileSchema = z.strictObject({
     .array(variable)
     .optional()
     .describe('A list of the environment variables that the program inherits, such as `[HOME]`.'),
-  allow: z
-    .array(
-      z.union([
-        z.int().min(1).max(65_535),
-        matching(/^\//, 'This is no path of a socket', 'Write a whole path, or a port without quotes.'),
-      ]),
-    )
-    .optional()
-    .describe('Loopback ports and Unix sockets that a contained program may reach.'),
+  allow,
   outcome: z
     .strictObject({ done: signs, failed: signs, ended: signs, escalated: signs, unknown: signs })
     .optional()

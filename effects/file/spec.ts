@@ -71,12 +71,15 @@ export const LIMITS = {
 export type ServerSpec = NonNullable<EffectsFile['mcp']>;
 
 export interface Spec
-  extends Omit<EffectsFile, 'services' | 'effects' | 'limits' | 'given' | 'actions' | 'books' | 'always'> {
+  extends Omit<EffectsFile, 'services' | 'effects' | 'limits' | 'given' | 'actions' | 'books' | 'always' | 'allow'> {
   /** Each fault that is not left out was asked for by its name. */
   readonly isSelected?: boolean;
   /** The faults that `--only` leaves out, and the file does not. */
   readonly unselected?: readonly string[];
   readonly kind: SubjectKind;
+  /** The ports and sockets, and those of the ports that get no faults. */
+  readonly allow?: readonly (number | string)[] | undefined;
+  readonly exemptPorts: readonly number[];
   /** The program, if the harness sends it requests. */
   readonly server: ServerSpec | undefined;
   readonly services: readonly Service[];

@@ -7,6 +7,7 @@
 import type { FaultName } from '../../harness/search/faults.ts';
 import type { Verb } from '../file/spec.ts';
 import type { Money } from './money.ts';
+import type { ExchangeKind } from './points.ts';
 
 /** The parties that every run may have. The others are the services, the database and Redis, by their names. */
 export const PROGRAM = 'program';
@@ -58,6 +59,15 @@ export type Outcome = 'ok' | 'refused' | 'busy' | 'unknown';
 /** `upkeep` is a statement that changes no data, such as `BEGIN`, or what a database driver or a connection pool sends on its own. */
 export type StatementKind = 'upkeep' | 'read' | 'write' | 'commit';
 
+/** What a statement does to one branch of a distributed transaction. */
+export interface Branch {
+  /** A digest of its xid. */
+  readonly id: string;
+  /** Only in XA: a digest of the part of its xid that all branches of its transaction share. */
+  readonly transaction?: string;
+  readonly step: 'prepare' | 'commit' | 'rollback';
+}
+
 /** What a statement does to its database. */
 export interface Access {
   readonly kind: StatementKind;
@@ -65,6 +75,7 @@ export interface Access {
   readonly tables: readonly string[];
   readonly connection: number | undefined;
   readonly isInTransaction: boolean;
+  readonly branch?: Branch;
 }
 
 /** What a database or Redis has responded to a statement. */
@@ -159,6 +170,10 @@ export interface CallEvent extends Recorded {
   /** It has found a lock taken. The lock `lasts` if it never expires, and `lapses` if the harness then lets it expire. */
   lock?: 'lasts' | 'lapses';
 
+  // Only at a port under `allow`:
+  /** What the bytes have to do with the order. */
+  readonly exchange?: ExchangeKind;
+
   // Only of requests and webhooks to the program:
   /** What differs from the usual request of its order. */
   readonly variation?: 'key' | 'payload' | undefined;
@@ -223,6 +238,12 @@ export const callsIn = (events: readonly Event[]): readonly CallEvent[] =>
 
 export const isWebhook = ({ from, to }: CallEvent): boolean => to === PROGRAM && from !== CLIENT;
 
+/** It is an exchange at a port under `allow`. */
+export const isPortCall = ({ exchange }: CallEvent): boolean => exchange !== undefined;
+
+/** It goes to a store or a broker of the program's own, and not to a provider. */
+export const isToOwnStore = (call: CallEvent): boolean => call.isStatement === true || isPortCall(call);
+
 export const isCrash = (event: Event): boolean => event.type === 'note' && event.kind === 'crash';
 
 export const isRestart = (event: Event): boolean => event.type === 'note' && event.kind === 'restart';
@@ -235,6 +256,10 @@ export const isUnclear = ({ outcome }: CallEvent): boolean => outcome === 'unkno
 /** The client's requests for one order. */
 export const requestsFor = (order: string | null, events: readonly Event[]): readonly CallEvent[] =>
   callsIn(events).filter(({ from, subject }) => from === CLIENT && subject === order);
+
+/** For how many orders the client has sent requests. */
+export const orderCountIn = (events: readonly Event[]): number =>
+  new Set(callsIn(events).flatMap(({ from, subject }) => (from === CLIENT ? subject : []))).size;
 
 /** A provider has stored a 500 under an idempotency key. Every retry gets that error again, so no program can learn the outcome. */
 export const hasStoredError = (events: readonly Event[]): boolean =>

@@ -17,8 +17,8 @@ export const isJobCall = (call: CallEvent): boolean =>
   call.worker !== undefined && call.isRoutine !== true && !isBookkeeping(call);
 
 /** A call that makes or reads no effect, and that has gone well, may be a ping or a poll. */
-export const isTellingProviderCall = ({ isStatement, verb, fault }: CallEvent): boolean =>
-  isStatement !== true && (verb !== null || fault !== null);
+export const isTellingProviderCall = ({ isStatement, verb, fault, exchange }: CallEvent): boolean =>
+  isStatement !== true && (verb !== null || fault !== null || exchange === 'order');
 
 export const isWorkerCrash = (event: Event): boolean =>
   event.type === 'note' && isCrash(event) && (event.party === WORKER || event.party === SECOND_WORKER);

@@ -3,9 +3,9 @@ import { type CallEvent, changesIn, type Event, PROGRAM } from './events.ts';
 import { isJobCall } from './jobs.ts';
 import { hasChangedRows, hasFoundNothing, reportsChangedRows } from './statements.ts';
 
-/** Whether a provider, a database or Redis has changed something. */
+/** Whether a provider, a database or Redis has changed something, or a server under `allow` may have. */
 export function isChange(event: Event): boolean {
-  if (changesIn(event).length > 0) return true;
+  if (changesIn(event).length > 0 || (event.type === 'call' && event.exchange === 'order')) return true;
   const response = event.type === 'call' ? event.response : undefined;
   if (response === undefined || response.kind === 'lost') return false;
   const isOkWithoutCount = response.kind === 'ok' && response.rowCount === undefined;
@@ -14,6 +14,7 @@ export function isChange(event: Event): boolean {
 
 /** A call without a fault and without a change at a provider can be news the first time that it comes. */
 function isNewsOnce(call: CallEvent): boolean {
+  if (call.exchange !== undefined) return call.exchange !== 'size';
   if (call.isStatement !== true) return call.verb !== null;
   if (call.isRoutine === true) return hasChangedRows(call);
   return isChange(call) || (isJobCall(call) && !hasFoundNothing(call));

@@ -18,6 +18,7 @@ const SCOPE = /^([^/ (]*)\//;
 /** A companion follows the last bracket of a statement, whose text may have an "and" of its own. */
 const COMPANION = / and ([^()]*)$/;
 const STATEMENT = /^(sql|redis)\((.*)\)$/s;
+const EXCHANGE = /^port\((\d+), (?:(order|push|sequel)|\d+ bytes)\)$/;
 
 /** The id without its number, which is the same for all tries of one call: `charge.do#2` becomes `charge.do`. */
 export const callOfPoint = (id: string): string => id.replace(/#\d+$/, '');
@@ -41,6 +42,19 @@ export const placeOfStatement = (store: string, label: string): string =>
 export function statementAt(place: string): { readonly isSql: boolean; readonly label: string } | undefined {
   const [, store, label] = STATEMENT.exec(place) ?? [];
   return label === undefined ? undefined : { isSql: store === 'sql', label };
+}
+
+/** `drivers/port-faults.ts` explains them. */
+export type ExchangeKind = 'order' | 'push' | 'sequel' | 'size';
+
+/** Such as `port(5672, order)`, or `port(5672, 21 bytes)`. */
+export const placeOfExchange = (port: number, kind: ExchangeKind, size: number): string =>
+  `port(${port}, ${kind === 'size' ? `${size} bytes` : kind})`;
+
+/** Undefined if the place is no exchange at a port under `allow`. */
+export function exchangeAt(place: string): { readonly port: number; readonly kind: ExchangeKind } | undefined {
+  const [, port, kind = 'size'] = EXCHANGE.exec(place) ?? [];
+  return port === undefined ? undefined : { port: Number(port), kind: kind as ExchangeKind };
 }
 
 /** The place of a call to a provider is its effect with its verb. */

@@ -2,16 +2,14 @@
  * What a statement to a database or to Redis has done: whether it found a row, failed, or was rolled back. The `label` of a call is
  * the text of the statement, and its `response` is what the proxy has read from the server.
  */
-import { type CallEvent, callsIn, type Event, isCrash, type StatementResponse } from './events.ts';
+import { type Access, type CallEvent, callsIn, type Event, isCrash, type StatementResponse } from './events.ts';
 
 /** Many programs send this at every start, so it does not count as a write. */
 const CREATE_IF_MISSING = /^create [a-z ]+ if not exists [^;]*$/i;
 /** A rollback of the whole transaction: not to a savepoint, and not of a prepared one. */
-const ROLLBACK = /^rollback(?!.*\b(to|prepared)\b)/i;
+const ROLLBACK = /^(xa )?rollback(?!.*\b(to|prepared)\b)/i;
 /** MySQL reports only the rows of the procedure's last statement, so a count of 0 does not show that it wrote nothing. */
 const PROCEDURE_CALL = /^call\b/i;
-const PREPARE = /^prepare transaction/i;
-const DECIDES_PREPARED = /^(commit|rollback) prepared/i;
 /** The commands of Redis that may find nothing to do, such as `SET … NX` on a key that exists. */
 const CONDITIONAL_COMMAND = /NX\b|^SADD|^[LR]POP/;
 
@@ -26,7 +24,8 @@ export function responseText({ reply, response, access }: CallEvent): string {
   const isPlainOk = response.kind === 'ok' && response.rowCount === 0;
   const isEcho = access.kind === 'commit' ? reply === 'COMMIT' || isPlainOk : reply === 'ROLLBACK';
   if (isEcho) return '';
-  return response.rowCount === undefined ? reply : reply.replace(response.text, rowsText(response.rowCount));
+  if (response.rowCount === undefined) return reply;
+  return reply.replace(response.text, access.branch === undefined ? rowsText(response.rowCount) : 'OK');
 }
 
 const hasNoRows = ({ response }: CallEvent): boolean => response?.rowCount === 0;
@@ -49,20 +48,24 @@ export const shareTable = (a: CallEvent, b: CallEvent): boolean =>
 export const isBookkeeping = ({ access, label }: CallEvent): boolean =>
   access?.kind === 'upkeep' && !/^rollback/i.test(label);
 
+/** It commits or rolls back a branch of a distributed transaction. */
+export const decidesBranch = ({ access }: { readonly access?: Access | undefined }): boolean =>
+  access?.branch !== undefined && access.branch.step !== 'prepare';
+
 export const isWrite = ({ access, label }: CallEvent): boolean =>
-  (access?.kind === 'write' && !CREATE_IF_MISSING.test(label)) || DECIDES_PREPARED.test(label);
+  (access?.kind === 'write' && !CREATE_IF_MISSING.test(label)) || decidesBranch({ access });
 
 /** It never reached the server, or it got an error. */
 export const hasFailed = ({ response, fault }: CallEvent): boolean =>
   fault === 'serialization-failure' ||
   fault === 'kill-before' ||
   fault === 'request-lost' ||
+  fault === 'error-before' ||
   response?.kind === 'error';
 
 /** The commit, rollback or prepare that follows a statement on its connection. */
 export function endOfTransaction(call: CallEvent, events: readonly Event[]): CallEvent | undefined {
-  const isEnd = ({ access, label }: CallEvent) =>
-    access?.kind === 'commit' || ROLLBACK.test(label) || PREPARE.test(label);
+  const isEnd = ({ access, label }: CallEvent) => access?.kind === 'commit' || ROLLBACK.test(label);
   return callsIn(events.slice(events.indexOf(call))).find(
     (each) => each.access?.connection === call.access?.connection && isEnd(each),
   );

@@ -4,7 +4,7 @@
  */
 import { type Effect, routeOf, type Spec } from '../file/spec.ts';
 import { type CallEvent, callsIn, type Event } from './events.ts';
-import { endOfTransaction, hasFailed, hasWritten } from './statements.ts';
+import { decidesBranch, endOfTransaction, hasFailed, hasWritten } from './statements.ts';
 
 /** The words of a query, in lower case. The query is not parsed, but its tables and columns are among these words. */
 export const wordsOfQuery = (query: string): ReadonlySet<string> => new Set(query.toLowerCase().match(/\w+/g));
@@ -35,10 +35,18 @@ export function writersOf(
   const mayTouchRecord = (write: CallEvent) => touchesOneOf(tables, write) || write.access?.tables.length === 0;
   /** Without an SQL query, nothing says in which table the effect is kept. Then every write counts, except for polls. */
   const writesOfEffect = sql === undefined ? writes.filter((write) => !isPoll(write)) : writes.filter(mayTouchRecord);
-  return writesOfEffect.flatMap((write) => {
-    const commit = write.access?.isInTransaction ? endOfTransaction(write, events) : undefined;
-    return commit === undefined ? [write] : [write, commit];
-  });
+  /** Such an effect may also be kept behind a port under `allow`. */
+  const messages = sql === undefined ? callsIn(events).filter(({ exchange }) => exchange === 'order') : [];
+  return [...writesOfEffect.flatMap((write) => [write, ...commitsOf(write, events)]), ...messages];
+}
+
+/** The end of the write's transaction. If that has prepared a branch, the statement that decides it follows. */
+function commitsOf(write: CallEvent, events: readonly Event[]): readonly CallEvent[] {
+  const end = write.access?.isInTransaction ? endOfTransaction(write, events) : undefined;
+  if (end === undefined) return [];
+  const isDecision = (call: CallEvent) =>
+    call !== end && decidesBranch(call) && call.access?.branch?.id === end.access?.branch?.id;
+  return [end, ...callsIn(events).filter(isDecision)];
 }
 
 function providerCallsFor({ name }: Effect, events: readonly Event[]): readonly CallEvent[] {

@@ -94,6 +94,10 @@ export function specOf(file: EffectsFile): Spec {
     ...file,
     ...flowsOf(file),
     ...(urls.length === 0 ? {} : { env: { ...Object.fromEntries(urls), ...file.env } }),
+    allow: file.allow?.map((each) => (typeof each === 'object' ? each.port : each)),
+    exemptPorts: (file.allow ?? []).flatMap((each) =>
+      typeof each === 'object' && each.faults === false ? each.port : [],
+    ),
     kind,
     server,
     services,

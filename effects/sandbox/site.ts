@@ -14,6 +14,7 @@ import { breathe, sleep } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Spec } from '../file/spec.ts';
 import { certificatesFor } from './certificates.ts';
+import { Connection, type ExchangeWatcher } from './exchanges.ts';
 import { containedNetwork, type Network, openNetwork } from './network.ts';
 
 export interface RawRequest {
@@ -30,13 +31,18 @@ export interface Visitor {
   /** The program tried to reach a host that the file does not name. */
   unknownHost(name: string): void;
   /** It did something else that keeps the run from being judged. */
-  refused(why: string): void;
+  refused(why: string, fault?: 'target' | 'adapter'): void;
+  /** It sees what passes at the ports under `allow`. */
+  readonly exchanges?: ExchangeWatcher;
 }
 
 const TLS_HANDSHAKE = 0x16;
 const MAX_BODY_BYTES = 16 * 2 ** 20;
 export const MAX_HEADER_BYTES = 2 ** 20;
 const DRAIN_MS = 200;
+const HTTP2_PREFACE = 'PRI * HTTP/2';
+const NO_HTTP2 =
+  'the program speaks HTTP/2 to a service, as gRPC does, and the mocks of the harness know only HTTP/1: run the real server on this machine, put its port under "allow", and count its effects by a "list" or a book';
 
 const portOf = (server: Server): number => (server.address() as AddressInfo).port;
 const nameIn = (authority: string): string => authority.replace(/:\d*$/, '').toLowerCase();
@@ -45,6 +51,7 @@ export class Site {
   readonly folder: string;
   visitor: Visitor | undefined;
   network: Network;
+  isContained = false;
   frontPort = 0;
   /** A free one, for a program that serves. */
   programPort = 0;
@@ -72,6 +79,7 @@ export class Site {
     this.http.on('connect', (request: IncomingMessage, socket: Socket) => this.tunnel(request, socket));
     this.http.on('clientError', (error: NodeJS.ErrnoException, socket: Duplex) => {
       if (error.code === 'HPE_HEADER_OVERFLOW') this.visitor?.refused('the program sent more than 1 MiB of headers');
+      else if (String(Object(error).rawPacket).startsWith(HTTP2_PREFACE)) this.visitor?.refused(NO_HTTP2, 'adapter');
       else if (error.code?.startsWith('HPE_') === true && error.code !== 'HPE_INVALID_EOF_STATE')
         this.visitor?.refused('the program sent something that is not HTTP/1 to a service, or to another machine');
       socket.destroy();
@@ -80,6 +88,7 @@ export class Site {
 
   async open(isContained: boolean): Promise<void> {
     const { services, allow = [] } = this.spec;
+    this.isContained = isContained;
     const hosts = services.flatMap(({ host }) => host ?? []);
     if (hosts.length > 0) {
       const { authority, trustStore, key, cert } = certificatesFor(hosts);
@@ -155,10 +164,8 @@ export class Site {
   }
 
   private letThrough(inside: Socket, port: number): void {
-    const outside = connect({ port, host: 'localhost', noDelay: true });
-    outside.on('error', () => inside.destroy());
-    inside.on('close', () => outside.destroySoon());
-    inside.pipe(outside).pipe(inside);
+    const outside = connect({ port, host: 'localhost', noDelay: true, allowHalfOpen: true });
+    new Connection(inside, outside, port, () => this.visitor?.exchanges);
   }
 
   /** The first byte tells TLS from plain HTTP. */
@@ -175,7 +182,11 @@ export class Site {
     const secure = new TLSSocket(socket, {
       isServer: true,
       ...(this.context === undefined ? {} : { secureContext: this.context }),
-      ALPNProtocols: ['http/1.1'],
+      ALPNCallback: ({ protocols }) => {
+        if (protocols.includes('http/1.1')) return 'http/1.1';
+        if (protocols.includes('h2')) this.visitor?.refused(NO_HTTP2, 'adapter');
+        return undefined;
+      },
       SNICallback: (name, done) => {
         const service = this.serviceAt(name);
         if (service !== undefined) this.greeted.add(service);

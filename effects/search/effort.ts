@@ -39,12 +39,15 @@ function switchedOn(spec: Spec): string[] {
 }
 
 /** The checks and faults that the file switches off. */
-function leftOut({ without = [], effects, actions, database, redis, server }: Spec): string[] {
+function leftOut({ without = [], effects, books, actions, database, redis, server, exemptPorts }: Spec): string[] {
   const faultsOfOneEffect = [...effects, ...actions].flatMap(({ name, without: faults = [] }) =>
     faults.map((fault) => `${name}: ${fault}`),
   );
-  const allowedDoubles = effects.filter(({ atLeastOnce }) => atLeastOnce).map(({ name }) => `doubles of ${name}`);
+  const allowedDoubles = [...effects, ...books]
+    .filter(({ atLeastOnce }) => atLeastOnce)
+    .map(({ name }) => `doubles of ${name}`);
   const ignored = [...(database?.ignore ?? []), ...(redis?.ignore ?? [])].map((text) => `statements with ${text}`);
   const kills = server?.url === undefined ? [] : ['kills of a server that is given by its URL'];
-  return [...without, ...faultsOfOneEffect, ...allowedDoubles, ...ignored, ...kills];
+  const ports = exemptPorts.map((port) => `faults at port ${port}`);
+  return [...without, ...faultsOfOneEffect, ...allowedDoubles, ...ignored, ...kills, ...ports];
 }

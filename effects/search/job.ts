@@ -19,6 +19,7 @@ import type { RunOptions } from '../drivers/run-options.ts';
 import { reportBatches } from '../provider/batches.ts';
 import { reportIdleNames } from '../reader/idle-names.ts';
 import type { Site } from '../sandbox/site.ts';
+import { faultedPortsOf } from './ports.ts';
 import type { Run } from './run.ts';
 import { summaryOf } from './summary.ts';
 
@@ -148,12 +149,16 @@ export class Job {
 }
 
 /** Notes the warnings that follow from the file alone. `lookups` withdraws a warning if a run finds the name that it is about. */
-function reportGapsOfFile({ spec, lookups }: RunContext): void {
+function reportGapsOfFile({ spec, lookups, site }: RunContext): void {
   reportIdleNames(spec, lookups);
   reportBlindSpots(spec, lookups);
   /** Every effect at a provider counts as never called, until a call is for it. */
   for (const { name } of spec.effects.filter(({ at }) => at !== undefined))
     lookups.miss(['effects', name], `no call was for ${name}`, false);
+  for (const port of faultedPortsOf(spec, site.isContained)) {
+    const text = `the program sent nothing to port ${port} while it was tested, so it got no faults there`;
+    lookups.miss(['allow', spec.allow?.indexOf(port) ?? 0], text, false);
+  }
   for (const [index, name] of (spec.passEnv ?? []).entries()) {
     if (process.env[name] !== undefined) continue;
     const meant = misspeltName(name, Object.keys(process.env));

@@ -8,6 +8,7 @@ import { scheduleText } from '../../harness/search/faults.ts';
 import { isReached, type Node } from '../../harness/search/tree.ts';
 import type { Level } from '../../harness/search/tree-search.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
+import { exchangeAt, parsePoint } from '../history/points.ts';
 import { hasPassed, type Run } from './run.ts';
 
 /** Why the search ended early; null if it did not. A time budget is the user's choice, so it may leave pairs and triples out. */
@@ -25,6 +26,10 @@ export const isUnreached = (node: Node<Run>): boolean => !isReached(node) && has
 export const isOfWorkerTimer = ({ schedule }: Node<Run>, root: Run | undefined): boolean =>
   schedule.length === 1 && root?.workerStatements?.includes(schedule[0]?.at ?? '') === true;
 
+/** The schedule's only fault is at a port under `allow`. There timing decides which bytes form one exchange. */
+export const isAtPort = ({ schedule }: Node<Run>): boolean =>
+  schedule.length === 1 && exchangeAt(parsePoint(schedule[0]?.at ?? '').place) !== undefined;
+
 export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isReplay: boolean, stop: Stop): CheckVerdict {
   const { faults, planned, possible, nodes } = level;
   const unjudged = nodes.find(({ run }) => run.unjudged !== null);
@@ -36,7 +41,8 @@ export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isRepla
   if (nodes.length < planned && !mayBePartial)
     return notJudged(`${nodes.length} of ${planned} schedules were run: ${stop?.why ?? 'the others are in no shard'}`);
 
-  const mustBeReached = (node: Node<Run>) => mustBeComplete && (isReplay || !isOfWorkerTimer(node, root));
+  const mayVary = (node: Node<Run>) => isOfWorkerTimer(node, root) || isAtPort(node);
+  const mustBeReached = (node: Node<Run>) => mustBeComplete && (isReplay || !mayVary(node));
   const unreached = nodes.find((node) => isUnreached(node) && mustBeReached(node));
   if (unreached !== undefined)
     return notJudged(

@@ -58,7 +58,7 @@ export class EffectsPlayer {
   private readonly idleJobs: Job[] = [];
   /** The jobs that were set up during the run without faults, and have not been used yet. */
   private spareJobs: Promise<Job>[] | undefined;
-  /** Under the clock each job has its own database server. In real time all share one. */
+  /** Each job has a database server of its own, unless the file names one for all. */
   private readonly databases: DatabaseServer[] = [];
   private readonly clocks: Followers[] = [];
   /** With `--power-loss`: the files whose loss has caused a failure. */
@@ -185,7 +185,7 @@ export class EffectsPlayer {
       return undefined;
     };
 
-    const needsOwnServer = hasClock || this.databases.length === 0;
+    const needsOwnServer = spec.database?.server === undefined || this.databases.length === 0;
     if (spec.database !== undefined && needsOwnServer)
       this.databases.push(new DatabaseServer(spec.database, this.folder, ownFollowers?.clock.environment));
     const server = this.databases.at(-1);

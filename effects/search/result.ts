@@ -19,8 +19,9 @@ import { parsePoint } from '../history/points.ts';
 import { type Gap, gapsIn, unexercised } from './coverage.ts';
 import { failedCase, failureIdOf } from './failed-case.ts';
 import { withJump } from './jumps.ts';
-import { isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOnLevel } from './levels.ts';
+import { isAtPort, isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOnLevel } from './levels.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
+import { isAboutUntestedPort, portLinesLeftOut } from './ports.ts';
 import type { Run } from './run.ts';
 import { COUNTED_SLEEPS, LATE_WORK, NO_JOB, ONE_CONSUMER, TIMELESS } from './scope.ts';
 
@@ -97,6 +98,7 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
       ...warningsOf(nodes),
       ...idleWarningOf(nodes),
       ...timerWarningOf(nodes),
+      ...portWarningOf(nodes),
     ],
     unseen: [
       ...(stop?.isBudget === true ? [`the schedules that did not run: ${stop.why}`] : []),
@@ -210,19 +212,29 @@ function timerWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
     : [`statements that the worker sends only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
 }
 
+function portWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
+  const missed = nodes.filter((node) => isUnreached(node) && isAtPort(node));
+  const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
+  return places.size === 0
+    ? []
+    : [`messages that come only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
+}
+
 /** The limitations of the plan, corrected by what the runs have shown. */
 function limitationsOf(plan: EffectsPlan, nodes: readonly Node<Run>[]): readonly string[] {
   const hasTwoConsumers = nodes.some(({ run }) => run.hasTwoConsumers);
   const hasPointInJob = nodes.some(({ run }) => run.hasPointInJob);
   const isRealTime = timeOf(nodes)?.mode === 'real';
+  const isLeftOut = portLinesLeftOut(nodes);
   const limitations = plan.limitations
+    .filter((each) => !isLeftOut(each))
     .filter((each) => each !== ONE_CONSUMER || !hasTwoConsumers)
     .filter((each) => each !== NO_JOB || !hasPointInJob)
     .filter((each) => each !== (isRealTime ? COUNTED_SLEEPS : LATE_WORK));
   if (!nodes.some(({ run }) => run.hasBackground)) return limitations;
-  /** A program that works in the background has timers, so what is not seen of them matters most, and moves to the front. */
-  const isAboutTimers = (each: string) => each === TIMELESS || each === LATE_WORK;
-  return [...limitations.filter(isAboutTimers), ...limitations.filter((each) => !isAboutTimers(each))];
+  /** A program that works in the background has timers, so what is not seen of them moves up, behind the ports. */
+  const isUrgent = (each: string) => isAboutUntestedPort(each) || each === TIMELESS || each === LATE_WORK;
+  return [...limitations.filter(isUrgent), ...limitations.filter((each) => !isUrgent(each))];
 }
 
 /** If one run was in real time, the search is as weak as that. Undefined for the runs of a release that had no horizon. */

@@ -11,6 +11,7 @@ import { PROGRAM_KINDS } from '../reader/program-kinds.ts';
 import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { effortOf } from './effort.ts';
 import type { EffectsPlan } from './plan.ts';
+import { portLinesOf } from './ports.ts';
 import { isReused } from './reuse.ts';
 
 export function scopeOf(
@@ -63,7 +64,8 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
   const hasUncountedAmounts =
     services.length === 0 || effects.some(({ at, amount }) => at !== undefined && amount === undefined);
 
-  const lines: string[] = [];
+  const portLines = portLinesOf(spec, isContained);
+  const lines = [...portLines.first];
   const addIf = (applies: boolean, text: string) => {
     if (applies) lines.push(text);
   };
@@ -88,12 +90,13 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
   addIf(!hasClock && !hasJobs, TIMELESS);
   addIf(
     hasWorker && redis !== undefined,
-    "a kill between the worker's blocking pop and its next command to Redis, at which many queues lose the job",
+    "a kill between the worker's blocking pop and its next write to Redis, or the loss of that write: many queues lose the job there",
   );
   addIf(
     database !== undefined,
     `races and kills inside ${database?.kind === 'mysql' ? 'one statement, ' : ''}a stored procedure or a query of several statements`,
   );
+  lines.push(...portLines.later);
   addIf(actions.length > 1, 'three requests that meet');
   addIf(isReused(spec), 'faults that need a process which has served nobody yet: "serve": { "fresh": true }');
   addIf(mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`);

@@ -11,6 +11,7 @@ import { withClockStepsJoined, withoutQueries } from '../advice/shown-events.ts'
 import { check, type Violation } from '../check/check.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
 import type { Recording } from '../drivers/driver.ts';
+import { isNeedlessSize } from '../drivers/port-faults.ts';
 import { usualAnswersIn } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { horizonOf } from '../file/horizon.ts';
@@ -20,7 +21,7 @@ import { jobTimesIn } from '../history/job-times.ts';
 import { deliveriesIn } from '../history/jobs.ts';
 import { BACKGROUND, kindOfCall, lanesOf } from '../history/lanes.ts';
 import { newsIn } from '../history/news.ts';
-import { parsePoint, placeOfStatement, statementAt } from '../history/points.ts';
+import { exchangeAt, parsePoint, placeOfStatement, statementAt } from '../history/points.ts';
 import { hasWritten } from '../history/statements.ts';
 import { isClockStep } from '../history/time.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
@@ -118,8 +119,9 @@ function requestsOf({ operations }: History): Pick<Run, 'sentActions' | 'firstRe
 
 /** The fault points of the run. One has no faults if its call is a poll, or if the driver has `spared` it as the program's upkeep. */
 function pointsOf(context: RunContext, { spared = [] }: Recording): Run['points'] {
-  return context.faults.injector.points.map((point) => {
-    const isSpared = spared.includes(point.id) || isAtPoll(point, context);
+  const { points } = context.faults.injector;
+  return points.map((point) => {
+    const isSpared = spared.includes(point.id) || isAtPoll(point, context) || isNeedlessSize(point, points);
     return { ...point, faults: isSpared ? [] : [...point.faults] };
   });
 }
@@ -163,7 +165,7 @@ function idleCallsOf(context: RunContext): string[] {
   const pollsOfServer = faults.injector.points
     .filter(({ id }) => !faults.ofWorker.has(id))
     .map(({ id }) => parsePoint(id).place)
-    .filter(polls.isPolled)
+    .filter((place) => polls.isPolled(place) && exchangeAt(place) === undefined)
     .map((place) => statementAt(place)?.label ?? place);
   /**
    * Of the worker's routine, only the statements that take a job or make an effect are named. Whether the others come depends on the

@@ -52,7 +52,7 @@ const LEFT_OUT: Readonly<Record<string, RegExp>> = {
     ...REMARKS,
     '(limits|without|allOrNone|clock)',
     '(effects|actions).*.without',
-    'effects.*.atLeastOnce',
+    '(effects|books).*.atLeastOnce',
     '(database|redis).ignore',
     'serve.fresh',
   ),

@@ -146,7 +146,8 @@ describe('a program', () => {
       expect((await tested(script(before))).exitCode).toBe(0);
       expect([byPort.requests, bySocket.requests]).toEqual([[], []]);
       expect((await tested(script(before, { allow: [byPort.port, socket] }))).exitCode).toBe(0);
-      expect([byPort.requests.length, bySocket.requests.length]).toEqual([3, 3]);
+      /** It is started without a fault, for the lost reply at the port, and twice for that at the bank. */
+      expect([byPort.requests.length, bySocket.requests.length]).toEqual([4, 4]);
     });
 });
 

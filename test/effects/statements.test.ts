@@ -61,9 +61,10 @@ it('two long statements that differ at their end have different short names', ()
 
 it('only what is durable is killed after, unless nothing is pruned', () => {
   expect(faultsAt('write', true, true)).toEqual(['serialization-failure']);
-  expect(faultsAt('write', false, true)).toEqual(['kill-after', 'reply-lost']);
+  expect(faultsAt('write', false, true)).toEqual(['kill-after', 'reply-lost', 'request-lost', 'error-before']);
   expect(faultsAt('read', true, true)).toEqual([]);
-  expect(faultsAt('read', true, false)).toEqual(faultsAt('commit', true, true));
+  expect(faultsAt('read', true, false)).toEqual(['kill-after', 'reply-lost', 'serialization-failure']);
+  expect(faultsAt('commit', true, true)).toEqual([...faultsAt('read', true, false), 'request-lost', 'error-before']);
 });
 
 test.prop([fc.array(fc.uint8Array({ minLength: 3, maxLength: 40 })), fc.integer({ min: 1, max: 50 })])(

@@ -21,7 +21,7 @@ function ports(kind: DatabaseKind) {
   beforeAll(() => server.account());
   afterAll(() => server.close().then(() => rmSync(folder, { recursive: true, force: true })));
   return async (deal: Deal = (statement) => statement.send(true)) => {
-    const [account, database] = [await server.account(), await server.copy(async () => {})];
+    const [account, database] = [await server.account(), await server.copyOfFirst(async () => {})];
     const link = await server.engine.connect(account, database);
     await link.rows('create table t (a int)');
     const [seen, sockets] = [[] as string[], [] as Socket[]];
@@ -32,7 +32,7 @@ function ports(kind: DatabaseKind) {
         seen.push(`${statement.isInTransaction ? 'in' : 'out'}: ${statement.text}`);
         return deal(statement, link);
       };
-      server.engine.pass({ near, far, database, deal: noted });
+      server.engine.pass({ near, far, enter: () => database, deal: noted });
     });
     await once(listener.listen(0, '127.0.0.1'), 'listening');
     onTestFinished(async () => {

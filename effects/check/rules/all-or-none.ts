@@ -2,21 +2,33 @@
  * EFFECT-ALL-OR-NONE: of the effects that the file lists under `allOrNone`, one is applied and another is not.
  *
  * If a script handles a batch, the effects are compared order by order, by the `stableName` of the order. An effect that the script
- * makes only once for the whole run has no such name, and is compared with every order.
+ * makes only once for the whole run has no such name, and is compared with every order. If the `same` of two effects names the
+ * order by different values, the rule is skipped, with a warning.
+ *
+ * The branches of an XA transaction are always held to this rule. A client's retry may mend their split, but no client must retry.
  */
+import { splitOfXaIn } from '../../history/branches.ts';
 import { countsOf } from '../../history/counts.ts';
 import { type History, isOpen, wasRefused } from '../../history/history.ts';
 import type { Account } from '../accounts.ts';
 import type { Rule, RuleInput, RuleViolation } from '../rule.ts';
 
+const SPLIT_TRANSACTION: RuleViolation = {
+  name: 'xa-transaction',
+  text: 'an XA transaction took effect at only some of its branches',
+  isIndependent: true,
+};
+
 export const ALL_OR_NONE: Rule = {
-  statement: 'Of the effects that the file lists under allOrNone, all stand or none does.',
+  statement:
+    'Of the effects that the file lists under allOrNone, or of the branches of an XA transaction, all stand or none does.',
   cases: ({ allOrNone }) => (allOrNone === undefined ? [] : [null]),
   check(input) {
-    if (!isFinished(input.history)) return [];
+    const splits = splitOfXaIn(input.history.events) === undefined ? [] : [SPLIT_TRANSACTION];
+    if (!isFinished(input.history)) return splits;
     const listed = listedAccountsOf(input);
     const orders = new Set(listed.map(({ order }) => order.stableName));
-    return [...orders].flatMap((order) => violationFor(order, listed) ?? []);
+    return [...splits, ...[...orders].flatMap((order) => violationFor(order, listed) ?? [])];
   },
   situation: {
     otherwise:

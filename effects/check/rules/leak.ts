@@ -3,7 +3,7 @@
  * database counts as such a hold.
  */
 import { property } from '../../../properties/registry.ts';
-import { callsIn, isUnclear } from '../../history/events.ts';
+import { callsIn, isToOwnStore, isUnclear } from '../../history/events.ts';
 import { type History, hasSucceeded, type Operation, wasRefused } from '../../history/history.ts';
 import type { Account } from '../accounts.ts';
 import { leftText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
@@ -13,7 +13,7 @@ import type { Rule, RuleViolation } from '../rule.ts';
 const PREPARED_TRANSACTION: RuleViolation = {
   name: 'prepared-transaction',
   text: 'a prepared transaction is left over, and keeps its locks',
-  seen: { code: 'left/prepared', facts: {} },
+  seen: { code: 'left/prepared', facts: { seen: 'the program prepared it' } },
   isIndependent: true,
 };
 
@@ -45,7 +45,7 @@ function mayBeLeft({ expected, events, isAtProvider }: Account, history: History
   if (restrictsWhatIsLeft) return true;
   const writes = isAtProvider
     ? callsIn(events).filter(({ changes, fault }) => changes.length > 0 || fault === 'late')
-    : callsIn(history.events).filter(({ isStatement }) => isStatement);
+    : callsIn(history.events).filter(isToOwnStore);
   return writes.some(isUnclear);
 }
 

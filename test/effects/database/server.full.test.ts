@@ -198,7 +198,7 @@ describe.each(KINDS)('on %s', (kind) => {
     await server.account();
     server.tenancy?.guard('', () => {}).loggedIn(users.user);
     let left = '';
-    const copy = await server.copy(async (template) => {
+    const copy = await server.copyOfFirst(async (template) => {
       users.run(readFileSync(new URL(`${kind}.sql`, import.meta.url), 'utf8'), template);
       left = users.dump(template);
     });

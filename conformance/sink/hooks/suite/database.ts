@@ -28,7 +28,7 @@ export class HooksDatabase {
     const account = await this.server.account();
     this.listener.on('connection', (near) => this.pass(near, account)).listen(0, '127.0.0.1');
     await once(this.listener, 'listening');
-    this.copy = await this.server.copy(async (template) => {
+    this.copy = await this.server.copyOfFirst(async (template) => {
       await setUp(this.leadTo(template, account));
       this.hangUp();
     });
@@ -84,7 +84,7 @@ export class HooksDatabase {
       socket.on('error', hangUp);
     }
     const deal = this.statements.dealerFor(hangUp);
-    far.once('connect', () => this.server.engine.pass({ near, far, database: this.name, deal }));
+    far.once('connect', () => this.server.engine.pass({ near, far, enter: () => this.name, deal }));
   }
 
   private hangUp(): void {

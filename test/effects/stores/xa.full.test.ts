@@ -1,0 +1,84 @@
+/** Transactions over two databases, and the databases that a setup creates. */
+import { describe, expect, test } from 'vitest';
+import { searchTest } from '../../search.ts';
+import { usersServer } from '../database/servers.ts';
+import { failedIn, flat, reasonIn, tester } from '../tested.ts';
+import { example, postgres, served } from './files.ts';
+
+const { tested } = tester();
+const UNTIL_A_KILL_FAILS = { only: 'kill-after', failFast: true, jobs: 1 };
+
+describe('examples/xa', () => {
+  test('the coordinator with a log passes', async () => {
+    const { exitCode, text } = await tested(example('xa/transfer', 'right'));
+    expect(exitCode, text).toBe(0);
+  });
+
+  test.each([
+    ['no-log', 'branches/split', /one branch committed and another rolled back: .*"xa commit \?".*"xa rollback \?"/],
+    ['no-recovery', 'left/prepared', /a branch was left in doubt: .*"xa prepare \?/],
+  ])('with %s it fails', async (style, reason, cause) => {
+    const { exitCode, result, text } = await tested(example('xa/transfer', style), UNTIL_A_KILL_FAILS);
+    expect([exitCode, flat(text)], text).toEqual([1, expect.stringMatching(cause)]);
+    expect(failedIn(result).map((id) => reasonIn(result, id))).toContain(reason);
+  });
+
+  test('Bitronix passes the kills with its journal, and fails with its null journal', async () => {
+    const right = await tested(example('xa/bitronix', 'right'), { only: 'kill-after', jobs: 1 });
+    expect(right.exitCode, right.text).toBe(0);
+    const { exitCode, text } = await tested(example('xa/bitronix', 'no-log'), UNTIL_A_KILL_FAILS);
+    expect([exitCode, flat(text)], text).toEqual([1, expect.stringContaining('one branch committed and another')]);
+  });
+
+  searchTest('Bitronix passes all single faults with its journal', async () => {
+    const { exitCode, text } = await tested(example('xa/bitronix', 'right'));
+    expect(exitCode, text).toBe(0);
+  });
+
+  searchTest('the coordinator with a log passes the pairs of faults', async () => {
+    const { exitCode, text } = await tested(example('xa/transfer', 'right'), { depth: 2 });
+    expect(exitCode, text).toBe(0);
+  });
+});
+
+describe('a database that the setup creates', () => {
+  const urlOf = (name: string) =>
+    `postgres://{database.user}:{database.password}@{database.host}:{database.port}/${name}`;
+  const TABLE = 'create table entry (id text primary key, side int)';
+  const fileWith = (URLS: string, setup: string, books: object) => ({
+    ...served('two-databases.mjs', { URLS, OTHER: urlOf('Other-1') }),
+    database: { ...postgres().database, setup },
+    books,
+  });
+  const onSide = (side: number) => `select json_agg(entry) from entry where id = '{order}' and side = ${side}`;
+  const inFirst = { sql: "select id from entry where id = '{order}' and side = 0" };
+
+  test.each([[{}], [{ realTime: true }]])('has its own copy in each run, with %o', async (options) => {
+    const setup = `psql $STORE_URL -c 'create database "Other-1"' -c '${TABLE}' && psql $OTHER -c '${TABLE}'`;
+    const books = { debit: inFirst, credit: { run: `psql -At $OTHER -c "${onSide(1)}"` } };
+    const always = {
+      'of-this-run': { run: `psql -At $OTHER -c "select count(*) from entry where id not like '{schedule}%'"` },
+    };
+    const file = { ...fileWith(`${urlOf('any-name')} ${urlOf('Other-1')}`, setup, books), always };
+    const { exitCode, text } = await tested(file, { only: 'kill-after,reply-lost,repeat', jobs: 2, ...options });
+    expect(exitCode, text).toBe(0);
+  });
+
+  test('is the first, if it alone has tables', async () => {
+    const setup = `psql $STORE_URL -c 'create database shop' -c '\\c shop' -c '${TABLE}'`;
+    const { exitCode, text } = await tested(fileWith('{database.url}', setup, { debit: inFirst }), {
+      only: 'kill-after',
+    });
+    expect(exitCode, text).toBe(0);
+  });
+});
+
+const server = await usersServer('mysql');
+
+test("on the user's server, no program may list the branches of others", async () => {
+  process.env.XA_SERVER = server.url();
+  const file = Object(example('xa/transfer', 'right'));
+  const setup = file.database.setup.replace('< setup.sql', "-e 'xa recover'");
+  const { exitCode, text } = await tested({ ...file, database: { ...file.database, setup, server: 'env:XA_SERVER' } });
+  expect([exitCode, flat(text)], text).toEqual([2, expect.stringContaining('the whole server by XA RECOVER')]);
+});
