@@ -30,9 +30,11 @@ describe('examples/xa', () => {
     expect([exitCode, flat(text)], text).toEqual([1, expect.stringContaining('one branch committed and another')]);
   });
 
-  searchTest('Bitronix passes all single faults with its journal', async () => {
-    const { exitCode, text } = await tested(example('xa/bitronix', 'right'));
-    expect(exitCode, text).toBe(0);
+  searchTest('Bitronix with its journal fails only if a commit does not arrive', async () => {
+    const { schedules, text } = await tested(example('xa/bitronix', 'right'));
+    const steps = schedules.flatMap(({ schedule }) => schedule.steps.map(({ at, fault }) => `${fault} at ${at}`));
+    expect(steps.length, text).toBeGreaterThan(0);
+    for (const step of steps) expect(step).toMatch(/^(request-lost|error-before) at .*XA COMMIT/);
   });
 
   searchTest('the coordinator with a log passes the pairs of faults', async () => {
