@@ -8,23 +8,28 @@ import { advise } from './reasons.ts';
 
 export function whyBranchesDiffer(
   failure: FailureContext,
-  { hasPreparedTransaction }: History,
+  { events, hasPreparedTransaction }: History,
 ): Explanation | undefined {
-  const { events, calls, finding } = failure;
+  const { calls, finding } = failure;
   const told = (...steps: readonly (CallEvent | undefined)[]) =>
     calls
       .filter((call) => steps.includes(call))
       .map((call) => `${failure.name(failure.laneOf(call))} ${failure.describe(call)}`)
       .join('; then ');
 
-  const inDoubt = fatesIn(events).findLast(({ end }) => end === undefined);
+  const inDoubt = fatesIn(events).findLast(({ outcome }) => outcome === 'in doubt');
   if (inDoubt !== undefined && hasPreparedTransaction)
-    return advise('left/prepared', { seen: told(inDoubt.prepare, inDoubt.lastTry) });
+    return advise('left/prepared', { seen: told(inDoubt.prepare, inDoubt.decision) });
   if (finding.isAtProvider === true) return undefined;
 
   /** Where the xids do not tell, two branches are taken for one transaction if one part of the program has prepared both. */
   const isOfOneLane = ({ committed, rolledBack }: Split) =>
-    failure.laneOf(committed.prepare) === failure.laneOf(rolledBack.prepare);
+    failure.laneOf(committed.start) === failure.laneOf(rolledBack.start);
   const split = splitOfXaIn(events) ?? differingPairsIn(events).find(isOfOneLane);
-  return split && advise('branches/split', { seen: told(split.committed.end, split.rolledBack.end) });
+  if (split === undefined) return undefined;
+  const { committed, rolledBack } = split;
+  const isUnprepared = rolledBack.decision === undefined && rolledBack.prepare === undefined;
+  const lastStep = rolledBack.decision ?? rolledBack.prepare ?? rolledBack.writes.at(-1);
+  const seen = told(committed.decision, lastStep);
+  return advise('branches/split', { seen: isUnprepared ? `${seen}. The other branch was never prepared` : seen });
 }

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import type { Branch } from '../history/events.ts';
 
-const VERB = /\b(?:(prepare)\s+transaction|(commit|rollback)\s+prepared|xa\s+(prepare|commit|rollback))\b/i;
+const VERB = /\b(?:(prepare)\s+transaction|(commit|rollback)\s+prepared|xa\s+(start|begin|prepare|commit|rollback))\b/i;
 const LITERAL = /[xe]?(?:'(?:[^'\\]|\\.)*')+|"(?:[^"\\]|\\.)*"|0x[\da-f]*|\d+/gi;
 /** An xid of XA has up to three parts: the global id, the branch qualifier and a format. */
 const VERB_AND_XID = new RegExp(
@@ -13,10 +13,10 @@ const VERB_AND_XID = new RegExp(
   'i',
 );
 
-/** What the statement does to a branch. `shape` has no comments or strings, in which these words would mean nothing. */
+/** What the statement does to a branch; of several in one text, the last. `shape` has no comments or strings, in which these words would mean nothing. */
 export function branchStepOf(shape: string): Branch['step'] | undefined {
-  const [, prepare, decision, ofXa] = VERB.exec(shape) ?? [];
-  return (prepare ?? decision ?? ofXa)?.toLowerCase() as Branch['step'] | undefined;
+  const [, prepare, decision, ofXa] = [...shape.matchAll(new RegExp(VERB, 'gi'))].at(-1) ?? [];
+  return (prepare ?? decision ?? ofXa)?.toLowerCase().replace('begin', 'start') as Branch['step'] | undefined;
 }
 
 /** The xid as the statement spells it. It consists of literals only. */

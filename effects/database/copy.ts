@@ -9,7 +9,7 @@ const [ROLLBACK_TRIES, ROLLBACK_PAUSE_MS] = [100, 20];
 
 export class Copy {
   readonly name: string;
-  /** The xids that the program has tried to prepare here. */
+  /** The xids that the program has used here. */
   readonly xids = new Set<string>();
   private readonly engine: Engine;
   private readonly account: Account;

@@ -27,6 +27,10 @@ export interface DatabaseOptions {
 /** The migrations of a real application take minutes, and a request that hangs should not be given as long. */
 const SETUP_PATIENCE = 10;
 const CHANGES_DATABASES = /\b(create|replace|drop)\s+(database|schema)\b/i;
+/** The errors of MySQL and of PostgreSQL. */
+const DUPLICATE_XID = /^error (1440|42710)$/;
+const SHARED_XID =
+  'the program uses one xid in two databases, which the harness keeps on one server: give each branch a qualifier or a name of its own';
 
 export class Database extends Store {
   readonly member = 'database';
@@ -185,10 +189,21 @@ export class Database extends Store {
         if (this.isSettingUp && CHANGES_DATABASES.test(statement.text))
           return statement.send(true).then(() => this.noticeNewDatabases());
         const copy = this.copies.find(({ name }) => name === database);
-        if (branchStepOf(statement.text) === 'prepare') copy?.xids.add(xidIn(statement.text) ?? '');
-        return this.deal(transaction.add(statement), near, (run) => this.named(statement, transaction, copy, run));
+        if (branchStepOf(statement.text) !== undefined) copy?.xids.add(xidIn(statement.text) ?? '');
+        const named = (run: Host) => this.named(statement, transaction, copy, run);
+        const event = await this.deal(transaction.add(statement), near, named);
+        if (event !== undefined && DUPLICATE_XID.test(event.response?.text ?? ''))
+          this.refuseSharedXid(statement, copy);
+        return event;
       },
     });
+  }
+
+  /** A program that is right on two servers may use one xid at both. */
+  private refuseSharedXid({ text }: Statement, own: Copy | undefined): void {
+    const xid = xidIn(text);
+    if (xid !== undefined && this.copies.some((copy) => copy !== own && copy.xids.has(xid)))
+      this.host?.refuse(new CouldNotRun('adapter', SHARED_XID));
   }
 
   private async secured(near: Socket, socket: Socket): Promise<Socket> {

@@ -105,9 +105,14 @@ export interface Engine {
   readonly routines: string;
   /** Also while it has connections. */
   drop(admin: Link, name: string): Promise<void>;
+  /**
+   * Only on a server of the harness. It saves databases that refer to each other by name, and returns what makes them again under
+   * those names. Without it, each can be copied by itself.
+   */
+  saveTogether?(names: readonly string[], account: Account, premises: Premises): Promise<() => Promise<void>>;
   /** The quoted names of the tables in the link's database. */
   tables(link: Link): Promise<readonly string[]>;
-  /** The xids of the branches that are prepared in the link's database. `tried` has those that the program has tried to prepare. */
+  /** The xids of the branches that are prepared in the link's database. `tried` has those that the program has used there. */
   prepared(link: Link, tried: readonly string[]): Promise<readonly string[]>;
   /** The statement that rolls back a prepared branch. */
   rollbackOf(xid: string): string;

@@ -33,32 +33,27 @@ async function copyHistory(link: Link, from: string, to: string, definition: str
 
 /** `link` is in the template, and of no use afterwards. */
 export async function copyDatabase(link: Link, template: string, copy: string): Promise<void> {
-  /** Only a name of the harness cannot be mistaken. A database with another name gets that back before it is used. */
-  const renamed = (kind: string, text: string) => {
-    if (template.startsWith('finality_')) return text.replaceAll(template, copy);
-    return kind === 'database' ? text.replace(quoted(template), quoted(copy)) : text;
-  };
   const described = async (kind: string, name: string) => {
     const [shown = {}] = await link.rows(`show create ${/TABLE|VERSIONED/.test(kind) ? 'table' : kind} ${name}`);
     const [, text] = Object.entries(shown).find(([column]) => /^(Create |SQL Original)/.test(column)) ?? [];
-    return { kind, name, shown, text: renamed(kind, String(text)) };
+    return { kind, name, shown, text: String(text).replaceAll(template, copy) };
   };
   await link.rows(UNCHECKED);
-  const database = await described('database', quoted(template));
+  const database = await described('database', template);
   const [{ collation } = {}] = await link.rows('select @@collation_database as collation');
   const left: (typeof database)[] = [];
   for (const { kind, name } of await link.rows(OBJECTS)) left.push(await described(String(kind), quoted(name)));
   await link.rows(database.text);
-  await link.rows(`use ${quoted(copy)}`);
+  await link.rows(`use ${copy}`);
   const make = async ({ kind, name, shown, text }: typeof database) => {
     const settings = REMEMBERED.filter((each) => each in shown).map((each) => `${each} = '${shown[each]}'`);
     const { 'Database Collation': then = collation } = shown;
     await link.rows([UNCHECKED, 'names utf8mb4', ...settings].join(', '));
-    if (then !== collation) await link.rows(`alter database ${quoted(copy)} collate ${then}`);
+    if (then !== collation) await link.rows(`alter database ${copy} collate ${then}`);
     await link.rows(text);
-    if (then !== collation) await link.rows(`alter database ${quoted(copy)} collate ${collation}`);
-    if (/TABLE|SEQUENCE/.test(kind)) await copyRows(link, `${quoted(template)}.${name}`, name);
-    if (/VERSIONED/.test(kind)) await copyHistory(link, `${quoted(template)}.${name}`, name, text);
+    if (then !== collation) await link.rows(`alter database ${copy} collate ${collation}`);
+    if (/TABLE|SEQUENCE/.test(kind)) await copyRows(link, `${template}.${name}`, name);
+    if (/VERSIONED/.test(kind)) await copyHistory(link, `${template}.${name}`, name, text);
   };
   /** A view that needs another one goes to the end of the line. */
   for (let [next, failures] = [left.shift(), 0]; next !== undefined; next = left.shift()) {

@@ -39,7 +39,7 @@ const CENSUS = [
   ),
 ];
 
-/** `XA RECOVER` lists the branches of the whole server, which may be the user's. Only those count that the program has prepared. */
+/** `XA RECOVER` lists the branches of the whole server, which may be the user's. Only those count that the program has used. */
 async function preparedAmong(link: Link, tried: readonly string[]): Promise<readonly string[]> {
   const listed = await link.rows('xa recover');
   const ids = listed.map(({ data }) => branchIdOf(`0x${Buffer.from(data as Buffer).toString('hex')}`));
@@ -119,6 +119,20 @@ export const MYSQL: Engine = {
     const link = await MYSQL.connect(account, template);
     await copyDatabase(link, template, name).finally(() => link.close());
   },
+  async saveTogether(names, { user, password }, { folder, run }) {
+    const dump = join(folder, 'setup.sql');
+    const login = ['--no-defaults', `--socket=${join(folder, 'socket')}`, `--user=${user}`, `--password=${password}`];
+    await run('mariadb-dump', [
+      ...login,
+      '--routines',
+      '--events',
+      '--hex-blob',
+      `--result-file=${dump}`,
+      '-B',
+      ...names,
+    ]);
+    return () => run('mariadb', [...login, '--abort-source-on-error', `--execute=source ${dump}`]);
+  },
   async tables(link) {
     const listed = await link.rows("show full tables where table_type in ('BASE TABLE', 'SYSTEM VERSIONED')");
     return listed.map((row) => quoted(Object.values(row)[0]));
@@ -136,6 +150,8 @@ export const MYSQL: Engine = {
   async drop(admin, name) {
     const others = `select id from information_schema.processlist where db = '${name}' and id <> connection_id()`;
     for (const { id } of await admin.rows(others)) await admin.rows(`kill ${id}`).catch(() => {});
+    /** Another database may have a foreign key to this one. */
+    await admin.rows('set foreign_key_checks = 0');
     await admin.rows(`drop database if exists ${quoted(name)}`);
   },
   /** The table of InnoDB's transactions is a cache that stays old while it is polled, so the status is read. */

@@ -35,8 +35,8 @@ export class StatementNames {
     const xid = (step && xidIn(text)) ?? '';
     const isXa = this.dialect === 'mysql' && xid !== '';
     const branch = step && { step, id: branchIdOf(xid), ...(isXa && { transaction: transactionIdOf(xid) }) };
-    /** A step of a branch outlasts a crash, as a commit does. */
-    const kind = branch === undefined ? kindOf(shape, routines) : 'commit';
+    /** Each step of a branch but its start outlasts a crash, as a commit does. */
+    const kind = step === undefined || step === 'start' ? kindOf(shape, routines) : 'commit';
     if (kind === 'read' || kind === 'write') this.tables.set(label, tablesOf(shape, kind));
     /** A query that writes and commits has a name of its own, so it is told from others as any statement is. */
     const committedTables = kind === 'commit' ? tablesOf(shape, 'write').names : [];

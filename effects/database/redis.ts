@@ -7,7 +7,6 @@ import type { Process } from '../../io/launch/process.ts';
 import type { CallEvent, StatementResponse, WorkerName } from '../history/events.ts';
 import { removesItem } from '../history/jobs.ts';
 import { placeOfStatement } from '../history/points.ts';
-import { hasFailed } from '../history/statements.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import { answerOf, claimIn, keysAwaitedBy, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';
 import type { Host } from './host.ts';
@@ -121,7 +120,8 @@ export class Redis extends Store {
       },
     );
     if (kind === 'write' && event !== undefined && event.isRoutine !== true) this.poppers.delete(event.worker);
-    if (event?.fault && hasFailed(event)) return this.noticeFailedRelease(commands);
+    if (event?.fault === 'request-lost' || event?.fault === 'error-before' || event?.fault === 'kill-before')
+      return this.noticeFailedRelease(commands);
     const key = claimIn(commands[0] ?? []);
     if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, ask);
   }

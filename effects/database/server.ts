@@ -4,7 +4,7 @@ import { within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Process } from '../../io/launch/process.ts';
 import type { DatabaseKind, WrittenDatabase } from '../file/flow-schema.ts';
-import type { Account, Engine, Link } from './engine.ts';
+import type { Account, Engine, Link, Premises } from './engine.ts';
 import { MYSQL } from './mysql.ts';
 import { POSTGRES } from './postgres.ts';
 import { lastWords, premisesIn, START_MS } from './premises.ts';
@@ -18,12 +18,12 @@ const STOP_MS = 2_000;
 /** Runs the setup on this database. */
 type Seed = (template: string) => Promise<void>;
 
-/** The databases that the setup has created. */
-interface Further {
-  /** By the name of each. */
-  readonly templates: ReadonlyMap<string, string>;
-  /** The first of them takes the place of the first database. */
-  readonly replacesFirst: boolean;
+/** What a setup has left that has created further databases. All keep their names, since they may refer to each other. */
+interface Saved {
+  /** The first database comes first. */
+  readonly names: readonly string[];
+  /** Makes them again, once they are dropped. */
+  restore(): Promise<unknown>;
 }
 
 const failure = (what: string, error: unknown): CouldNotRun =>
@@ -45,7 +45,8 @@ export class DatabaseServer {
   private opened: Promise<{ readonly account: Account; readonly admin: Link }> | undefined;
   /** By `lacksRights` at the time when each was begun. */
   private readonly templates = new Map<boolean, Promise<string>>();
-  private further: Promise<Further> | undefined;
+  private saved: Saved | undefined;
+  private premises: Premises | undefined;
   /** The databases that a server of the harness had before the setup. */
   private builtIn: readonly string[] = [];
   private turn: Promise<unknown> = Promise.resolve();
@@ -82,12 +83,19 @@ export class DatabaseServer {
    * filled by `seed`. A further database keeps its name, so a server that has one serves one deployment at a time.
    */
   async copy(seed: Seed): Promise<readonly string[]> {
+    const isFirstCall = this.templates.size === 0;
     const template = await this.template(seed);
-    this.further ??= this.keepFurther(template);
-    const { templates, replacesFirst } = await this.further;
-    const names = replacesFirst ? [] : [await this.copyOf(template)];
-    for (const [name, each] of templates) names.push(await this.copyOf(each, name));
-    return names;
+    if (this.saved !== undefined) {
+      const { names, restore } = this.saved;
+      for (const name of names) this.made.add(name);
+      await restore().catch((error: unknown) => Promise.reject(failure('no database could be made', error)));
+      return names;
+    }
+    /** A database that appears later is the program's doing. */
+    const further = isFirstCall ? await this.furtherDatabases() : [];
+    if (further.length === 0) return [await this.copyOf(template)];
+    this.saved = await this.save(template, further);
+    return this.saved.names;
   }
 
   /** The same for a user of the server that has only one database, and runs several deployments at once. */
@@ -151,20 +159,22 @@ export class DatabaseServer {
     return making;
   }
 
-  /** Turns each further database into a template. `first` is the template of the first. */
-  private async keepFurther(first: string): Promise<Further> {
-    const names = await this.furtherDatabases();
+  private async save(first: string, further: readonly string[]): Promise<Saved> {
+    const { engine, premises } = this;
+    const account = await this.account();
     const withTables: string[] = [];
-    for (const name of names.length === 0 ? [] : [first, ...names]) {
-      const link = await this.engine.connect(await this.account(), name);
-      if ((await this.engine.tables(link).finally(() => link.close())).length > 0) withTables.push(name);
+    for (const name of [first, ...further]) {
+      const link = await engine.connect(account, name);
+      if ((await engine.tables(link).finally(() => link.close())).length > 0) withTables.push(name);
+      this.made.add(name);
     }
     /** A script such as `create database shop; \c shop; create table …` means no second database, so `shop` becomes the first. */
-    const only = withTables.length === 1 ? names.find((name) => name === withTables[0]) : undefined;
+    const names = [...new Set([...(withTables.length === 1 ? withTables : []), first, ...further])];
+    if (engine.saveTogether !== undefined && premises !== undefined)
+      return { names, restore: await engine.saveTogether(names, account, premises) };
     const templates = new Map<string, string>();
-    for (const name of new Set([only ?? [], names].flat())) templates.set(name, await this.copyOf(name));
-    for (const name of names) await this.inTurn((admin) => this.engine.drop(admin, name));
-    return { templates, replacesFirst: only !== undefined };
+    for (const name of names) templates.set(name, await this.copyOf(name));
+    return { names, restore: () => Promise.all([...templates].map(([name, template]) => this.copyOf(template, name))) };
   }
 
   private copyOf(template: string, name?: string): Promise<string> {
@@ -197,9 +207,8 @@ export class DatabaseServer {
         return { account, admin };
       }
     }
-    const { server, account } = await engine.start(
-      premisesIn(this.parent, engine.folders(), this.processes, this.clock),
-    );
+    this.premises = premisesIn(this.parent, engine.folders(), this.processes, this.clock);
+    const { server, account } = await engine.start(this.premises);
     let admin: Link | undefined;
     await server.ready(async () => {
       admin = await engine.connect(account, undefined).catch(() => undefined);

@@ -129,7 +129,9 @@ async function recordAndSend(passing: Passing, named: Named, event: CallEvent): 
 function noteResponse(event: CallEvent, response: StatementResponse): void {
   const isLost = event.fault !== null;
   const server = event.to === 'redis' ? 'Redis' : 'the database';
-  event.response = isLost ? { ...response, kind: 'lost' } : response;
+  event.response = isLost
+    ? { ...response, kind: 'lost', ...(response.kind === 'error' && { wasError: true }) }
+    : response;
   event.reply = isLost ? `${server} had answered ${response.text}` : response.text;
 }
 

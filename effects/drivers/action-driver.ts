@@ -221,7 +221,9 @@ export class ActionDriver implements Driver {
 
   /** What the checker would find if the run ended here. It only decides how the run goes on. */
   private async violationsNow(): Promise<readonly Violation[]> {
-    return check(this.context.spec, this.context.history(await this.recordedWithReading())).violations;
+    const { context } = this;
+    const recorded = await this.recordedWithReading();
+    return check(context.spec, context.history(recorded, await context.database?.hasPrepared())).violations;
   }
 
   private async recordedWithReading(): Promise<ClientHistory> {

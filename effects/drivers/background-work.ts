@@ -146,8 +146,11 @@ export class BackgroundWork {
     if (this.hasWaitedInVain) return;
     if (hasFaultAtWorker(events) || background().some(({ fault }) => fault !== null))
       await this.advance({ mostMs: repairMs, atRest });
+    /** Any server may have a timer that has not fired yet. Only after a power cut is a missing write taken for lost at once. */
+    const mayHaveTimer = spec.server !== undefined && context.deployment.machine === undefined;
+    if (mayHaveTimer) await this.awaitEndOf(isUnfinished, () => this.patienceMs);
     const mayRepair = spec.worker !== undefined || background().some(({ isStatement }) => !isStatement);
-    if (mayRepair) await this.awaitEndOf(isUnmended, () => repairMs);
+    if (mayRepair && !this.hasWaitedInVain) await this.awaitEndOf(isUnmended, () => repairMs);
   }
 
   /** Waits until the program has settled, and the checker finds no such violation. A job that has made an effect may still meet a fault. */
@@ -198,7 +201,8 @@ export class BackgroundWork {
     observer.keep({ ...reading, moment: 'before-clock' });
     /** Without a worker, `pending` promises nothing after a fault. Until then it does, since nothing else can stop the work. */
     const countsPendingAsDone = context.spec.worker === undefined && context.faults.injectedCount === 0;
-    const violations = violationsAt(reading, context, observer, { countsPendingAsDone });
+    const hasPrepared = (await context.database?.hasPrepared()) === true;
+    const violations = violationsAt(reading, context, observer, { countsPendingAsDone, hasPrepared });
     return violations.some(isAwaited) && !violations.some(isFinal);
   }
 

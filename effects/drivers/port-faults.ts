@@ -3,6 +3,8 @@
  * moment, so an exchange is named by what it has to do with the order under test:
  * - `order`: the program sends bytes that contain the order's id;
  * - `push`: the server does, whether or not it was asked;
+ * - `shared`: during a request, the program sends only `{schedule}`, which names what the customers share. In the background that
+ *   is likely a poll;
  * - `sequel`: the program's next exchange on that connection, such as an acknowledgement or a commit;
  * - `size`: any other, by its length. These count only at a port where the id is never seen, as under TLS.
  *
@@ -27,6 +29,7 @@ export const MAX_EXCHANGES = 12;
 
 const FAULTS: Readonly<Record<ExchangeKind, readonly FaultName[]>> = {
   order: ['kill-after', 'reply-lost', 'request-lost'],
+  shared: ['kill-after', 'reply-lost', 'request-lost'],
   push: ['reply-lost'],
   sequel: ['reply-lost', 'request-lost'],
   size: ['kill-after', 'reply-lost', 'request-lost'],
@@ -34,7 +37,13 @@ const FAULTS: Readonly<Record<ExchangeKind, readonly FaultName[]>> = {
 
 function labelOf(kind: ExchangeKind, port: number, size: number): string {
   if (kind === 'push') return `the order's id from port ${port}`;
-  return `${{ order: "the order's id", sequel: 'its next message', size: `${size} bytes` }[kind]} to port ${port}`;
+  const what = {
+    order: "the order's id",
+    shared: "the schedule's id",
+    sequel: 'its next message',
+    size: `${size} bytes`,
+  };
+  return `${what[kind]} to port ${port}`;
 }
 
 /** Whether the point is named by a size, although the order's id is seen at its port. It then needs no faults. */
@@ -56,20 +65,18 @@ export class PortFaults implements ExchangeWatcher {
     this.context = context;
   }
 
-  isWatching(connection: Connection): boolean {
+  isWatching({ port }: Connection): boolean {
     const { spec, isTrying } = this.context;
-    return isTrying && !spec.exemptPorts.includes(connection.port) && this.isOfProgram(connection);
+    return isTrying && !spec.exemptPorts.includes(port);
   }
 
   async sent(bytes: Buffer, connection: Connection): Promise<void> {
     const { context } = this;
     const { near, port } = connection;
-    context.lookups.find(['allow', context.spec.allow?.indexOf(port) ?? 0]);
-    const isSequel = this.awaitingSequel.delete(connection);
-    const kind = this.hasOrder(bytes, connection) ? 'order' : isSequel ? 'sequel' : 'size';
+    const kind = this.kindOf(bytes, connection);
     const place = placeOfExchange(port, kind, bytes.length);
     if (kind === 'size') context.polls.noticeCall(place);
-    if (!this.takeTurn(port, kind)) return connection.send(bytes);
+    if (!this.takeTurn(connection, kind)) return connection.send(bytes);
 
     const event = this.eventOf(kind, connection, bytes);
     const { label, worker, incarnation } = event;
@@ -84,7 +91,7 @@ export class PortFaults implements ExchangeWatcher {
   }
 
   pushed(bytes: Buffer, connection: Connection): void {
-    if (!this.hasOrder(bytes, connection) || !this.takeTurn(connection.port, 'push')) return;
+    if (!this.hasOrder(bytes, connection) || !this.takeTurn(connection, 'push')) return;
     const event = this.eventOf('push', connection, bytes);
     const place = placeOfExchange(connection.port, 'push', bytes.length);
     this.context.faults.noticeCaller({ place, worker: event.worker });
@@ -106,19 +113,32 @@ export class PortFaults implements ExchangeWatcher {
     return known.get(near) === false;
   }
 
+  private kindOf(bytes: Buffer, connection: Connection): ExchangeKind {
+    const isSequel = this.awaitingSequel.delete(connection);
+    if (this.hasOrder(bytes, connection)) return 'order';
+    if (this.context.phase === undefined && bytes.includes(this.context.nonce)) return 'shared';
+    return isSequel ? 'sequel' : 'size';
+  }
+
+  /** The orders of a server are `{schedule}` with a letter. A provider's id has the nonce too, and counts as its order's. */
   private hasOrder(bytes: Buffer, connection: Connection): boolean {
-    const { nonce } = this.context;
-    const hasId = bytes.includes(nonce) || bytes.includes(nonce.toUpperCase());
+    const { nonce, spec } = this.context;
+    const ownId = spec.server === undefined ? nonce : `${nonce}[a-z]|_${nonce}`;
+    const hasId = new RegExp(`${ownId}|${nonce.toUpperCase()}`).test(bytes.toString('latin1'));
     if (hasId) this.awaitingSequel.add(connection);
     return hasId;
   }
 
-  /** Counts the exchange, and says whether it becomes a fault point. */
-  private takeTurn(port: number, kind: ExchangeKind): boolean {
+  /** Counts the exchange, and says whether it becomes a fault point. To find its sender is slow, so that is asked last. */
+  private takeTurn(connection: Connection, kind: ExchangeKind): boolean {
+    const { lookups, spec } = this.context;
+    const { port } = connection;
     if (kind === 'size' && !this.needsSizes(port)) return false;
     const count = (this.counts.get(`${port} ${kind}`) ?? 0) + 1;
+    if (count > MAX_EXCHANGES || !this.isOfProgram(connection)) return false;
     this.counts.set(`${port} ${kind}`, count);
-    return count <= MAX_EXCHANGES;
+    lookups.find(['allow', spec.allow?.indexOf(port) ?? 0]);
+    return true;
   }
 
   /** The run without faults does not know yet whether the id will be seen. */

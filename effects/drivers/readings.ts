@@ -55,11 +55,12 @@ export function violationsAt(
   reading: Snapshot,
   context: RunParts,
   observer: Observer,
-  { countsPendingAsDone = false } = {},
+  { countsPendingAsDone = false, hasPrepared = false } = {},
 ): readonly Violation[] {
   const soFar = observer.recorded();
   const operations = countsPendingAsDone ? soFar.operations.map(asSuccess) : soFar.operations;
   const snapshots = [...soFar.snapshots, { ...reading, moment: 'end' } as const];
-  const { violations, consequences } = check(context.spec, context.history({ ...soFar, operations, snapshots }));
+  const history = context.history({ ...soFar, operations, snapshots }, hasPrepared);
+  const { violations, consequences } = check(context.spec, history);
   return [...violations, ...consequences];
 }

@@ -39,5 +39,5 @@ export interface RunParts extends Pick<Watchdog, 'until' | 'pause' | 'disturbed'
   readonly time: Time | undefined;
   now(): number;
   inBackground<T>(work: () => Promise<T>): Promise<T>;
-  history(recorded: ClientHistory): History;
+  history(recorded: ClientHistory, hasPreparedTransaction?: boolean): History;
 }

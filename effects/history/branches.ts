@@ -1,60 +1,101 @@
-/** What became of the branches of distributed transactions, which `PREPARE TRANSACTION` or `XA PREPARE` has made. */
-import { type CallEvent, callsIn, type Event } from './events.ts';
-import { decidesBranch, endOfTransaction, hasFailed, hasWritten } from './statements.ts';
+/** What became of the branches of distributed transactions: those of XA, and PostgreSQL's prepared transactions. */
+import { type CallEvent, callsIn, type Event, isCrash } from './events.ts';
+import { decidesBranch, hasChangedRows, hasFailed } from './statements.ts';
 
-/** One try to prepare a branch, and what followed. */
+/** One try at a branch, and what followed. */
 export interface Fate {
-  readonly prepare: CallEvent;
-  /** The statement that has settled it, which is the prepare itself if that failed. Undefined if it is in doubt. */
-  readonly end: CallEvent | undefined;
-  /** The last try to decide it, whether or not that took effect. */
-  readonly lastTry: CallEvent | undefined;
+  /** `XA START`, or in PostgreSQL `PREPARE TRANSACTION`. */
+  readonly start: CallEvent;
+  /** The statements between that and its prepare that have changed rows. They are known only in XA. */
+  readonly writes: readonly CallEvent[];
+  /** The last try to prepare it. */
+  readonly prepare: CallEvent | undefined;
+  /** The last try to decide it, or the first that has taken effect. */
+  readonly decision: CallEvent | undefined;
+  /** A branch that was never prepared is rolled back with its connection. */
+  readonly outcome: 'committed' | 'rolled back' | 'in doubt';
 }
 
-/** Two branches of one transaction with different ends. */
+/** Two branches of one transaction with different outcomes. */
 export interface Split {
   readonly committed: Fate;
   readonly rolledBack: Fate;
 }
 
-export function fatesIn(events: readonly Event[]): readonly Fate[] {
-  const calls = callsIn(events);
-  return calls.flatMap((prepare, index) => {
-    const { step, id } = prepare.access?.branch ?? {};
-    if (step !== 'prepare') return [];
-    if (hasFailed(prepare)) return { prepare, end: prepare, lastTry: undefined };
-    const decisions = calls.slice(index + 1).filter((call) => decidesBranch(call) && call.access?.branch?.id === id);
-    return { prepare, end: decisions.find((call) => !hasFailed(call)), lastTry: decisions.at(-1) };
-  });
+const stepOf = (call: CallEvent | undefined) => call?.access?.branch?.step;
+
+function isStart(call: CallEvent): boolean {
+  const isXa = call.access?.branch?.transaction !== undefined;
+  return isXa ? stepOf(call) === 'start' && !hasFailed(call) : stepOf(call) === 'prepare';
 }
 
-const isCommitted = ({ end }: Fate): boolean => end?.access?.branch?.step === 'commit';
+/** `later` has the calls after the start. A program may use an xid again, which begins another branch. */
+function fateOf(start: CallEvent, later: readonly CallEvent[]): Fate {
+  const isOwn = ({ access }: CallEvent) => access?.branch?.id === start.access?.branch?.id;
+  const until = (calls: readonly CallEvent[], isEnd: (call: CallEvent) => boolean) =>
+    calls.some(isEnd) ? calls.slice(0, calls.findIndex(isEnd)) : calls;
+  const steps = [start, ...until(later.filter(isOwn), isStart)];
+  const onConnection = later.filter(({ access }) => access?.connection === start.access?.connection);
+  const work = stepOf(start) === 'start' ? until(onConnection, (call) => stepOf(call) !== undefined) : [];
+  const prepares = steps.filter((call) => stepOf(call) === 'prepare');
+  const decisions = steps.filter(decidesBranch);
+  const effective = decisions.find((call) => !hasFailed(call));
+  const withoutDecision = prepares.some((call) => !hasFailed(call)) ? 'in doubt' : 'rolled back';
+  const byDecision = stepOf(effective) === 'commit' ? 'committed' : 'rolled back';
+  return {
+    start,
+    writes: work.filter(hasChangedRows),
+    prepare: prepares.at(-1),
+    decision: effective ?? decisions.at(-1),
+    outcome: effective === undefined ? withoutDecision : byDecision,
+  };
+}
 
-/** Each pair of a committed branch and one that was not, if each was prepared before the other had ended. */
+export function fatesIn(events: readonly Event[]): readonly Fate[] {
+  const calls = callsIn(events);
+  return calls.flatMap((call, index) => (isStart(call) ? fateOf(call, calls.slice(index + 1)) : []));
+}
+
+/** Each pair of a committed branch and one that was rolled back, if each had begun before the other ended. */
 export function differingPairsIn(events: readonly Event[]): readonly Split[] {
-  const settled = fatesIn(events).filter(({ end }) => end !== undefined);
-  const isPreparedBeforeEndOf = (one: Fate, { end }: Fate) =>
-    end !== undefined && events.indexOf(one.prepare) < events.indexOf(end);
-  return settled.filter(isCommitted).flatMap((committed) =>
-    settled
-      .filter((other) => !isCommitted(other))
-      .filter((other) => isPreparedBeforeEndOf(committed, other) && isPreparedBeforeEndOf(other, committed))
-      .map((rolledBack) => ({ committed, rolledBack })),
-  );
+  const fates = fatesIn(events);
+  const startOf = ({ start }: Fate) => events.indexOf(start);
+  /** Without a decision, a branch ends at the latest when the program does. */
+  const endOf = (fate: Fate) => {
+    const crash = events.slice(startOf(fate)).find(isCrash);
+    const end = fate.decision ?? (stepOf(fate.start) === 'prepare' ? fate.start : crash);
+    return end === undefined ? Infinity : events.indexOf(end);
+  };
+  const troubleOf = (fate: Fate) => {
+    const isOnItsConnection = ({ access }: CallEvent) => access?.connection === fate.start.access?.connection;
+    const ownCalls = callsIn(events.slice(startOf(fate))).filter(isOnItsConnection);
+    const trouble = ownCalls.find((call) => call.fault !== null || hasFailed(call) || call === fate.decision);
+    return trouble === undefined ? Infinity : events.indexOf(trouble);
+  };
+  /** The program may give a branch up, and do its work again in another one before it commits. */
+  const isRedone = ({ committed, rolledBack }: Split) =>
+    fates.some((other) => {
+      const isInTime = troubleOf(rolledBack) < startOf(other) && startOf(other) < endOf(committed);
+      const hasSameWork = other.writes.length > 0 && other.writes[0]?.label === rolledBack.writes[0]?.label;
+      return other.outcome === 'committed' && isInTime && hasSameWork;
+    });
+  const having = (wanted: Fate['outcome']) => fates.filter(({ outcome }) => outcome === wanted);
+  return having('committed')
+    .flatMap((committed) => having('rolled back').map((rolledBack) => ({ committed, rolledBack })))
+    .filter(({ committed: one, rolledBack: other }) => startOf(one) < endOf(other) && startOf(other) < endOf(one))
+    .filter((pair) => !isRedone(pair));
 }
 
 /**
- * A branch that has changed rows was rolled back after another had committed, and their xids say that they are one transaction.
- * Only XA says so: the names of PostgreSQL's prepared transactions have no common part.
+ * Two such branches that have both changed rows, and whose xids say that they are one transaction. Only XA says so: the names of
+ * PostgreSQL's prepared transactions have no common part.
  */
 export function splitOfXaIn(events: readonly Event[]): Split | undefined {
-  const transactionOf = ({ prepare }: Fate) => prepare.access?.branch?.transaction;
-  const endOf = ({ end }: Fate) => (end === undefined ? Infinity : events.indexOf(end));
-  const hasChangedRows = ({ prepare }: Fate) =>
-    callsIn(events).some((call) => hasWritten(call, events) && endOfTransaction(call, events) === prepare);
+  const transactionOf = ({ start }: Fate) => start.access?.branch?.transaction;
+  /** A branch that is done again under its own xid is no other branch. */
+  const idOf = ({ start }: Fate) => start.access?.branch?.id;
   return differingPairsIn(events).find(({ committed, rolledBack }) => {
-    const isOneTransaction =
-      transactionOf(committed) !== undefined && transactionOf(committed) === transactionOf(rolledBack);
-    return isOneTransaction && endOf(committed) < endOf(rolledBack) && hasChangedRows(rolledBack);
+    const areSiblings = transactionOf(committed) === transactionOf(rolledBack) && idOf(committed) !== idOf(rolledBack);
+    return areSiblings && committed.writes.length > 0 && rolledBack.writes.length > 0;
   });
 }

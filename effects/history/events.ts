@@ -65,7 +65,7 @@ export interface Branch {
   readonly id: string;
   /** Only in XA: a digest of the part of its xid that all branches of its transaction share. */
   readonly transaction?: string;
-  readonly step: 'prepare' | 'commit' | 'rollback';
+  readonly step: 'start' | 'prepare' | 'commit' | 'rollback';
 }
 
 /** What a statement does to its database. */
@@ -86,11 +86,13 @@ export interface StatementResponse {
    * - `ok`: the OK of MySQL, or the OK or 1 of Redis.
    * - `nothing`: the nil or 0 of Redis.
    * - `value`: the result of a SELECT, or any other value from Redis.
-   * - `lost`: a fault kept the response from the program. Only its `rowCount` is used then.
+   * - `lost`: a fault kept the response from the program. Only `rowCount` and `wasError` are used then.
    */
   readonly kind: 'ok' | 'nothing' | 'value' | 'error' | 'lost' | 'other';
   /** How many rows were selected or changed, if the server says so. */
   readonly rowCount?: number;
+  /** The response that was lost was an error. */
+  readonly wasError?: boolean;
 }
 
 /** Whether a call of the program could have got a fault. */

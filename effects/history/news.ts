@@ -14,7 +14,7 @@ export function isChange(event: Event): boolean {
 
 /** A call without a fault and without a change at a provider can be news the first time that it comes. */
 function isNewsOnce(call: CallEvent): boolean {
-  if (call.exchange !== undefined) return call.exchange !== 'size';
+  if (call.exchange !== undefined) return call.exchange === 'order' || call.exchange === 'push';
   if (call.isStatement !== true) return call.verb !== null;
   if (call.isRoutine === true) return hasChangedRows(call);
   return isChange(call) || (isJobCall(call) && !hasFoundNothing(call));

@@ -18,7 +18,7 @@ const SCOPE = /^([^/ (]*)\//;
 /** A companion follows the last bracket of a statement, whose text may have an "and" of its own. */
 const COMPANION = / and ([^()]*)$/;
 const STATEMENT = /^(sql|redis)\((.*)\)$/s;
-const EXCHANGE = /^port\((\d+), (?:(order|push|sequel)|\d+ bytes)\)$/;
+const EXCHANGE = /^port\((\d+), (?:(order|shared|push|sequel)|\d+ bytes)\)$/;
 
 /** The id without its number, which is the same for all tries of one call: `charge.do#2` becomes `charge.do`. */
 export const callOfPoint = (id: string): string => id.replace(/#\d+$/, '');
@@ -45,7 +45,7 @@ export function statementAt(place: string): { readonly isSql: boolean; readonly 
 }
 
 /** `drivers/port-faults.ts` explains them. */
-export type ExchangeKind = 'order' | 'push' | 'sequel' | 'size';
+export type ExchangeKind = 'order' | 'shared' | 'push' | 'sequel' | 'size';
 
 /** Such as `port(5672, order)`, or `port(5672, 21 bytes)`. */
 export const placeOfExchange = (port: number, kind: ExchangeKind, size: number): string =>

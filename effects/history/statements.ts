@@ -50,7 +50,7 @@ export const isBookkeeping = ({ access, label }: CallEvent): boolean =>
 
 /** It commits or rolls back a branch of a distributed transaction. */
 export const decidesBranch = ({ access }: { readonly access?: Access | undefined }): boolean =>
-  access?.branch !== undefined && access.branch.step !== 'prepare';
+  access?.branch?.step === 'commit' || access?.branch?.step === 'rollback';
 
 export const isWrite = ({ access, label }: CallEvent): boolean =>
   (access?.kind === 'write' && !CREATE_IF_MISSING.test(label)) || decidesBranch({ access });
@@ -61,7 +61,8 @@ export const hasFailed = ({ response, fault }: CallEvent): boolean =>
   fault === 'kill-before' ||
   fault === 'request-lost' ||
   fault === 'error-before' ||
-  response?.kind === 'error';
+  response?.kind === 'error' ||
+  response?.wasError === true;
 
 /** The commit, rollback or prepare that follows a statement on its connection. */
 export function endOfTransaction(call: CallEvent, events: readonly Event[]): CallEvent | undefined {

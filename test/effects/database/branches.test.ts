@@ -10,13 +10,13 @@ test.each([
   ["rollback prepared E'a'", 'rollback', "E'a'"],
   ["xa end 'g', 'b'; XA PREPARE 'g', 'b'", 'prepare', "'g', 'b'"],
   ['XA COMMIT 0x67,0x62,0x42746e78 ONE PHASE', 'commit', '0x67,0x62,0x42746e78'],
+  ["XA BEGIN 'g'", 'start', "'g'"],
   ["xa rollback X'67',X'',1; drop table t", 'rollback', "X'67',X'',1"],
 ])('%s is a step', (text, step, xid) => {
   expect([branchStepOf(shapeOf(text)), xidIn(text)]).toEqual([step, xid]);
 });
 
 test.each([
-  ["xa start 'g'", 'upkeep'],
   ["XA END 'g'", 'upkeep'],
   ['xa recover', 'read'],
   ["insert into notes values ('xa commit')", 'write'],

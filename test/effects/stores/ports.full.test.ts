@@ -8,9 +8,9 @@ const { tested } = tester();
 const IN_BROKER = { run: 'node lines.mjs list {order}', atLeastOnce: true };
 const limits = { runMs: 10_000, repairMs: 1_000 };
 
-async function outbox(STYLE: string) {
+async function outbox(STYLE: string, env: object = {}) {
   const port = await lineBroker();
-  const file = served('lines.mjs outbox', { STYLE, BROKER_PORT: String(port) });
+  const file = served('lines.mjs outbox', { STYLE, ...env, BROKER_PORT: String(port) });
   const { database } = postgres('id text primary key, sent boolean default false');
   return { port, file: { ...file, limits, allow: [port], database, books: { event: IN_BROKER } } };
 }
@@ -28,8 +28,8 @@ async function sender(env: object, effect: object = { atLeastOnce: true }) {
 }
 
 describe.skipIf(!CAN_CONTAIN)('a contained program', () => {
-  test('loses its event if its outbox does not wait for the broker', async () => {
-    const { port, file } = await outbox('hasty');
+  test('loses its event if its outbox does not wait for the broker, also beside a poll by {schedule}', async () => {
+    const { port, file } = await outbox('hasty', { INBOX: '{schedule}-inbox' });
     const { result, text } = await tested(file, { only: 'request-lost' });
     expect([failedIn(result), reasonIn(result, 'EFFECT-ACK.event')], text).toEqual([
       ['EFFECT-ACK.event'],
@@ -46,6 +46,11 @@ describe.skipIf(!CAN_CONTAIN)('a contained program', () => {
       expect.stringMatching(/^at port \d+, faults at/),
     ]);
     expect(result.oddities.join()).not.toContain('update entry');
+  });
+
+  test('passes if its relay runs only every three seconds', async () => {
+    const { exitCode, text } = await tested((await outbox('right', { PERIOD_MS: '3000' })).file, { only: 'repeat' });
+    expect(exitCode, text).toBe(0);
   });
 
   test('sends a duplicate then, unless the book is atLeastOnce', async () => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { searchTest } from '../../search.ts';
 import { usersServer } from '../database/servers.ts';
 import { failedIn, flat, reasonIn, tester } from '../tested.ts';
-import { example, postgres, served } from './files.ts';
+import { example, MARIADB, mysql, postgres, served } from './files.ts';
 
 const { tested } = tester();
 const UNTIL_A_KILL_FAILS = { only: 'kill-after', failFast: true, jobs: 1 };
@@ -64,6 +64,28 @@ describe('a database that the setup creates', () => {
     const file = { ...fileWith(`${urlOf('any-name')} ${urlOf('Other-1')}`, setup, books), always };
     const { exitCode, text } = await tested(file, { only: 'kill-after,reply-lost,repeat', jobs: 2, ...options });
     expect(exitCode, text).toBe(0);
+  });
+
+  test('of MySQL may refer to the first, and the first to it', async () => {
+    const file = {
+      ...served('entry.mjs', {}),
+      database: { ...mysql().database, setup: `${MARIADB} < entangled.sql` },
+      books: { entry: { sql: "select id from all_matched where id = '{order}'" } },
+    };
+    const { exitCode, text } = await tested(file, { only: 'kill-after,restart', jobs: 1 });
+    expect(exitCode, text).toBe(0);
+  });
+
+  test('cannot have the xid of a branch in the first, and the report says so', async () => {
+    const URLS = `{database.url} ${urlOf('Other-1')}`;
+    const setup = `psql $STORE_URL -c 'create database "Other-1"' -c '${TABLE}' && psql $OTHER -c '${TABLE}'`;
+    const prepare = `for url in $URLS; do psql $url -c begin -c "prepare transaction 'x'"; done`;
+    const { exitCode, text } = await tested({
+      ...fileWith(URLS, setup, { debit: inFirst }),
+      serve: undefined,
+      actions: { write: { run: prepare } },
+    });
+    expect([exitCode, flat(text)], text).toEqual([2, expect.stringContaining('one xid in two databases')]);
   });
 
   test('is the first, if it alone has tables', async () => {

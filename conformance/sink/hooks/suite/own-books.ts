@@ -1,7 +1,8 @@
 /** What an effects file says of a program's own books: how they are set up, and how they are read. */
 
+import { needsId } from '../../../../effects/drivers/client-order.ts';
 import { itemsOfOrder } from '../../../../effects/drivers/items.ts';
-import { type Route, routeOf } from '../../../../effects/file/spec.ts';
+import { isFirst, type Route, routeOf } from '../../../../effects/file/spec.ts';
 import { isNothing, oneLine } from '../../../../effects/history/records.ts';
 import { timeoutSignal, within } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
@@ -83,9 +84,15 @@ export function auditing({ file }: Source, connection: Connection, database?: Ho
   };
 }
 
+const LIST_BY_ID = '"list" needs the id from a response, which may be lost: let it find the holds of {order}';
+
 export function listing({ file }: Source, connection: Connection, database?: HooksDatabase): Listing | undefined {
   const list = file?.own && routeOf(file.own, 'list');
   if (list === undefined) return undefined;
+  const isIdFromResponse = file?.own?.routes.some((route) => isFirst(route.verb) && !needsId(route)) === true;
+  const isOnlyRecord = file?.binding !== undefined && file.spec.services.length === 0;
+  if (isOnlyRecord && needsId(list) && isIdFromResponse)
+    return () => Promise.reject(new CouldNotRun('adapter', LIST_BY_ID));
   const itemsOf = async (call: HookCall): Promise<readonly unknown[]> => {
     const base = await connection.start();
     if (file?.binding !== undefined) return new Routes(file.binding, base, call, timeoutSignal(LIMIT_MS)).items();

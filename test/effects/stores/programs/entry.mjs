@@ -22,7 +22,7 @@ async function inMysql(order) {
       const [found] = await connection.execute('select id from entry where id = ?', [order]);
       if (found.length > 0) return;
     }
-    await connection.query('insert ignore into entry values (?)', [order]);
+    await connection.query('insert ignore into entry (id) values (?)', [order]);
   } finally {
     connection.destroy();
   }

@@ -36,11 +36,12 @@ async function outbox() {
       await pool.query('update entry set sent = true where id = $1', [id]);
     }
   };
+  if (process.env.INBOX) setInterval(() => ask(`list ${process.env.INBOX}`).catch(ignore), 50);
   serve((order) => pool.query('insert into entry values ($1) on conflict do nothing', [order]).then(() => 201));
   for (;;)
     await relay()
       .catch(ignore)
-      .then(() => sleep(100));
+      .then(() => sleep(Number(process.env.PERIOD_MS ?? 100)));
 }
 
 async function consumer() {
