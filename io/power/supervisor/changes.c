@@ -17,7 +17,7 @@ static bool is_watched(const Path *path) {
 
 /* Each of the following says whether its subject lies in the folder, and if so gives its path without symbolic links. */
 
-static bool is_watched_descriptor(const Call *call, int descriptor, Path *real) {
+bool is_watched_descriptor(const Call *call, int descriptor, Path *real) {
   struct stat file;
   if (!stat_descriptor(call, descriptor, &file) || !S_ISREG(file.st_mode) || file.st_nlink == 0) return false;
   char link[64];

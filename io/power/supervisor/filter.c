@@ -49,15 +49,24 @@ static struct sock_filter rules[] = {
     ALLOW,
 };
 
-static int install(void) {
-  struct sock_fprog program = {sizeof rules / sizeof *rules, rules};
+static struct sock_filter rules_for_sqlite[] = {
+    LOAD(arch), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, OWN_ARCHITECTURE, 1, 0), ALLOW,
+    LOAD(nr), WATCH(pwrite64),
+    IF(BPF_JEQ, SYS_fcntl, 3), LOAD(args[1]), IF(BPF_JEQ, F_SETLK, 1), WAIT,
+    ALLOW,
+};
+
+#define PROGRAM_OF(all) (struct sock_fprog){sizeof all / sizeof *all, all}
+
+static int install(bool is_for_sqlite) {
+  struct sock_fprog program = is_for_sqlite ? PROGRAM_OF(rules_for_sqlite) : PROGRAM_OF(rules);
   unsigned long flags = SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV;
   return syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags, &program);
 }
 
-int install_filter(void) {
-  int listener = install();
+int install_filter(bool is_for_sqlite) {
+  int listener = install(is_for_sqlite);
   if (listener >= 0 || errno != EACCES) return listener;
   /* Anybody but root must first give up setuid programs. */
-  return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) < 0 ? -1 : install();
+  return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) < 0 ? -1 : install(is_for_sqlite);
 }

@@ -17,7 +17,7 @@ enum { CANNOT_SUPERVISE = 125, NOT_FOUND = 127, RECHECK_MS = 1 };
 #define WAKE_ON_SAME_PROCESSOR 1UL
 
 static const char USAGE[] =
-    "usage: supervisor [--boot-id FILE] [--changes FOLDER [--only-changes]] COMMAND..., with a socket as descriptor 3\n";
+    "usage: supervisor [--boot-id FILE] [--changes FOLDER [--only-changes] | --sqlite FOLDER] COMMAND..., with a socket as descriptor 3\n";
 
 static pid_t command;
 /* The pipe on which the stand-in waits for the command's status. */
@@ -26,6 +26,7 @@ static char children_path[64];
 static const char *boot_id_file;
 /* False with --only-changes: no power is cut, so the harness need not know what is durable. */
 static bool follows_syncs = true;
+static bool is_for_sqlite;
 static bool is_resume_due;
 
 static int must(int result, const char *what) {
@@ -91,7 +92,15 @@ static void admit_call(const Call *call) {
 
 static void serve_call(void) {
   Call call = {0};
-  if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0 && !hold_if_asked(&call)) admit_call(&call);
+  if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_RECV, &call) != 0) return;
+  if (is_for_sqlite) {
+    if (!serve_sqlite_call(&call)) kill_all();
+  } else if (!hold_if_asked(&call)) admit_call(&call);
+}
+
+static void serve_harness(void) {
+  if (!is_for_sqlite) read_from_harness();
+  else if (!resume_sqlite_call()) kill_all();
 }
 
 static void serve_resumed_call(void) {
@@ -117,7 +126,7 @@ static void serve(void) {
   ioctl(LISTENER, SET_LISTENER_FLAGS, WAKE_ON_SAME_PROCESSOR);
   for (;;) {
     if (poll(sources, 3, has_delayed_sync() ? RECHECK_MS : -1) < 0) continue;
-    if (sources[FROM_HARNESS].revents) read_from_harness();
+    if (sources[FROM_HARNESS].revents) serve_harness();
     serve_resumed_call();
     if (sources[CALLS].revents & POLLIN) serve_call();
     else if (sources[CALLS].revents & POLLHUP) sources[CALLS].fd = -1;
@@ -131,7 +140,7 @@ static void serve(void) {
  * is installed, since the supervisor is suspended until the exec. */
 static void become_command(char **words, const sigset_t *signals) {
   if (boot_id_file && !take_boot_id(boot_id_file)) report("same-boot %u", getpid());
-  int listener = must(install_filter(), "seccomp");
+  int listener = must(install_filter(is_for_sqlite), "seccomp");
   dup3(listener, LISTENER, O_CLOEXEC);
   close(listener);
   sigprocmask(SIG_SETMASK, signals, NULL);
@@ -176,6 +185,7 @@ int main(int count, char **words) {
   if (count > 2 && strcmp(words[1], "--boot-id") == 0) boot_id_file = words[2], words += 2, count -= 2;
   if (count > 2 && strcmp(words[1], "--changes") == 0) watched_folder = words[2], words += 2, count -= 2;
   if (count > 1 && strcmp(words[1], "--only-changes") == 0) follows_syncs = false, words++, count--;
+  if (count > 2 && strcmp(words[1], "--sqlite") == 0) is_for_sqlite = true, watched_folder = words[2], words += 2, count -= 2;
   if (count < 2) return fputs(USAGE, stderr), CANNOT_SUPERVISE;
   /* A signal to the group is for the command alone. */
   sigset_t all, before;

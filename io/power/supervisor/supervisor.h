@@ -1,5 +1,6 @@
 /* supervisor [--boot-id FILE] [--changes FOLDER [--only-changes]] COMMAND...: runs a command under a seccomp filter, and tells the harness
- * of every system call that changes or syncs a file, before the kernel carries it out. ../calls.ts reads the lines. */
+ * of every system call that changes or syncs a file, before the kernel carries it out. ../calls.ts reads the lines.
+ * supervisor --sqlite FOLDER COMMAND... tells it only of the transactions of SQLite, and ../sqlite-watch.ts reads those lines. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
@@ -50,7 +51,7 @@ enum { HOLD = 'h', RESUME = 'r' };
 char report(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* filter.c: puts this process and all its descendants under the filter. Returns the listener, or -1 with errno. */
-int install_filter(void);
+int install_filter(bool is_for_sqlite);
 
 /* boot-id.c: from now on, this process and its descendants read the boot id from that file. False if the system forbids it. */
 bool take_boot_id(const char *file);
@@ -69,11 +70,15 @@ void report_waiting_sync(const Call *call);
 /* calls.c: a name may hold any byte. `into` has room for twice its length, and one more. */
 char *in_hex(const char *text, char *into);
 
-/* changes.c: the folder of --changes, without symbolic links, or NULL. */
+/* changes.c: the folder of --changes or --sqlite, without symbolic links, or NULL. */
 extern const char *watched_folder;
 /* changes.c: reports a call that changes the folder, and keeps it waiting if the harness says so. The harness holds one at a time. */
 bool hold_if_asked(const Call *call);
 bool take_held_call(Call *call);
+
+/* sqlite.c: answers or reports a call, and lets the call go on that the harness names next. Both return false if the harness is gone. */
+bool serve_sqlite_call(const Call *call);
+bool resume_sqlite_call(void);
 
 /* slow-syncs.c: keeps a sync waiting, and gives it back when its time has come. */
 bool delay_if_sync(const Call *call);
@@ -91,5 +96,7 @@ FILE *open_mappings(const Call *call);
 /* A path that the caller has named, as one that leads to the same place from here. */
 typedef struct { char text[PATH_MAX + 64]; } Path;
 bool read_path(const Call *call, int folder, uint64_t address, Path *path);
+/* changes.c: whether the descriptor is that of a file in the watched folder, and if so its path without symbolic links. */
+bool is_watched_descriptor(const Call *call, int descriptor, Path *real);
 /* An open that creates a file through a symbolic link makes the name that the link leads to. */
 void follow_dangling_links(const Call *call, Path *path);

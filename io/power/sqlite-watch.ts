@@ -1,0 +1,69 @@
+/** The transactions that write to a database of SQLite in a data folder, as `supervisor/sqlite.c` reports them. */
+import { closeSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { join } from 'node:path';
+import { SUPERVISIONS } from '../launch/supervision.ts';
+import { attempt } from '../launch/tree.ts';
+import { readLines } from './calls.ts';
+
+/** A thread waits at one end of its transaction. */
+export interface SqliteStep {
+  /** At `write`, nothing of the transaction is in a file yet. At `unlock`, it is committed or rolled back. */
+  readonly kind: 'write' | 'unlock';
+  readonly thread: number;
+  /** Its path from the folder. */
+  readonly database: string;
+}
+
+const HEADER = Buffer.from('SQLite format 3\0');
+const SMALLEST_PAGE = 512;
+
+function isDatabase(path: string): boolean {
+  const stats = statSync(path);
+  if (!stats.isFile() || stats.size === 0 || stats.size % SMALLEST_PAGE !== 0) return false;
+  const [file, head] = [openSync(path, 'r'), Buffer.alloc(HEADER.length)];
+  try {
+    readSync(file, head);
+  } finally {
+    closeSync(file);
+  }
+  return head.equals(HEADER);
+}
+
+export function hasSqliteDatabase(folder: string): boolean {
+  const names = attempt(() => readdirSync(folder, { recursive: true, encoding: 'utf8' })) ?? [];
+  return names.some((name) => attempt(() => isDatabase(join(folder, name))));
+}
+
+export class SqliteWatch {
+  /** The thread goes on when this has resolved. */
+  atStep: (step: SqliteStep) => Promise<void> = async () => {};
+  private readonly folder: string;
+
+  /** Watches every `Process` that is started with this `dataDir` from now on. `program` is the path of `supervisorProgram()`. */
+  constructor(folder: string, program: string) {
+    this.folder = folder;
+    const options = ['--sqlite', realpathSync(folder)];
+    SUPERVISIONS.set(folder, {
+      program,
+      options: () => options,
+      beforeStart: () => {},
+      attach: (socket) => readLines(socket, (line) => void this.answer(line, socket)),
+    });
+  }
+
+  /** Later processes are not watched. */
+  close(): void {
+    SUPERVISIONS.delete(this.folder);
+  }
+
+  private async answer(line: string, socket: Socket): Promise<void> {
+    const [kind, id = '', thread, path = ''] = line.split(' ');
+    const database = Buffer.from(path, 'hex').toString();
+    try {
+      await this.atStep({ kind: kind === 'write' ? kind : 'unlock', thread: Number(thread), database });
+    } finally {
+      if (socket.writable) socket.write(new Uint8Array(BigUint64Array.of(BigInt(id)).buffer));
+    }
+  }
+}
