@@ -11,6 +11,7 @@ import { check, type Violation } from '../check/check.ts';
 import type { Action, Effect } from '../file/spec.ts';
 import { type CallEvent, callsIn, type WorkerName } from '../history/events.ts';
 import type { Snapshot } from '../history/history.ts';
+import { isAtTransaction } from '../history/points.ts';
 import type { Sighting } from '../history/records.ts';
 import { decidesBranch } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
@@ -141,7 +142,8 @@ export class ActionDriver implements Driver {
 
   /**
    * Waits for what a worker, or the server itself, does after the last response. Those calls become fault points too. But if a
-   * server without a worker makes no effect then, they are only its housekeeping, and are marked as `spared`.
+   * server without a worker makes no effect then, they are only its housekeeping, and are marked as `spared`. What a
+   * transaction of SQLite makes cannot be told, so it keeps its faults.
    */
   private async watchBackgroundWork(): Promise<void> {
     const { context, session } = this;
@@ -163,7 +165,9 @@ export class ActionDriver implements Driver {
       await faults.within(null, () => this.finishMeeting());
     }
     if (context.spec.worker === undefined && !this.hasMadeEffectSince(respondedAt))
-      this.spared = [...beforeDowntime, ...points.slice(firstPointOfHorizon)].map(({ id }) => id);
+      this.spared = [...beforeDowntime, ...points.slice(firstPointOfHorizon)]
+        .map(({ id }) => id)
+        .filter((id) => !isAtTransaction(id));
   }
 
   /**

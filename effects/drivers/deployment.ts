@@ -8,6 +8,7 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import type { Machine } from '../../harness/power/machine.ts';
 import { killFound, pidsFrom } from '../../io/launch/tree.ts';
+import type { SqliteWatch } from '../../io/power/sqlite-watch.ts';
 import type { Followers } from '../clock/followers.ts';
 import { isComputing } from '../clock/threads.ts';
 import type { Database } from '../database/database.ts';
@@ -58,6 +59,8 @@ export class Deployment {
   isMixed = false;
   /** Only with `--power-loss`: the simulated machine, which can cut the power of this folder and these programs. */
   machine: Machine | undefined;
+  /** Only if the program is known to use SQLite: it shows the transactions in this folder. */
+  sqlite: SqliteWatch | undefined;
   /** The server is starting. Its syncs get no faults meanwhile, since the harness could not restart it from there. */
   isStarting = false;
   /** The nonces of earlier runs. Each name and id of a run contains its nonce. */
@@ -145,6 +148,7 @@ export class Deployment {
 
   async end(): Promise<void> {
     await this.machine?.end();
+    this.sqlite?.close();
     await Promise.all(this.programs.map((program) => program.kill().then(() => program.process.killTree())));
     /** A process may have left its parent's tree. It is found as one that is younger than our first, and in the site's network. */
     const firstPid = this.programs[0]?.process.child.pid;

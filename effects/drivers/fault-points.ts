@@ -53,6 +53,11 @@ export class FaultPoints {
     return this.scope !== null;
   }
 
+  /** Undefined outside of a scope. */
+  get scopeName(): string | undefined {
+    return this.scope?.name;
+  }
+
   /** How many faults of the schedule have been injected so far. */
   get injectedCount(): number {
     return this.injector.struck.length;

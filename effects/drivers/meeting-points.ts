@@ -7,7 +7,7 @@
 import type { FaultName, FlowFaultName } from '../../harness/search/faults.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
-import { parsePoint, withCompanion } from '../history/points.ts';
+import { isAtTransaction, parsePoint, withCompanion } from '../history/points.ts';
 import type { Attempt } from './client-pool.ts';
 import { type ConcurrentRequest, concurrentRequestsFor, isSentByClient } from './concurrent-requests.ts';
 import type { Session } from './session.ts';
@@ -52,11 +52,12 @@ export class MeetingPoints {
   isDue(place: string, way: FlowFaultName, heldLabel = ''): boolean {
     if (this.met !== undefined) return false;
     const { faults, log } = this.session.context;
-    const possible = this.candidates.filter(
-      (request) => this.faultsFor(request, way).length > 0 && this.canMeet(request),
-    );
+    /** While time passes, the harness reads the books, which a transaction that is held could keep it from. */
+    const faultsFor = (request: ConcurrentRequest) =>
+      this.faultsFor(request, way).filter((fault) => fault !== 'time-passes' || !isAtTransaction(place));
+    const possible = this.candidates.filter((request) => faultsFor(request).length > 0 && this.canMeet(request));
     this.met = possible.find(
-      (request) => faults.offer(withCompanion(place, request.name), this.faultsFor(request, way)) !== undefined,
+      (request) => faults.offer(withCompanion(place, request.name), faultsFor(request)) !== undefined,
     );
     if (this.met === undefined) return false;
     const when = { followed: 'after it', together: 'at the same moment', rival: `while it holds ${heldLabel}` }[way];

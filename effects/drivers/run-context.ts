@@ -210,6 +210,7 @@ export class RunContext {
         this.faults.noticeCaller(arrival);
         return this.driver?.meet?.(arrival) ?? races.holdIfDue(arrival);
       });
+    if (arrival.holdsLock) return holdForRace();
     const hold = arrival.worker === undefined ? holdForRace : () => races.awaitResponses().then(holdForRace);
     await (tracer?.holding(hold) ?? hold());
   }

@@ -133,7 +133,8 @@ export class WorkerRaces {
      * A delay lets the job's lease expire. For the consumers of one instance, `time-passes` at the call does that already, so
      * it is offered here only for a second instance.
      */
-    const delay = (spec.workers ?? 1) > 1 && rival.length > 0 ? (time?.faults(action) ?? []) : [];
+    const mayBeDelayed = (spec.workers ?? 1) > 1 && rival.length > 0 && arrival.holdsLock !== true;
+    const delay = mayBeDelayed ? (time?.faults(action) ?? []) : [];
     const due = offer(ANOTHER_CONSUMER, [...rival, ...delay]);
     if (due !== undefined) return this.raceWithConsumer(arrival, due === 'time-passes');
     const { sendCopy } = this;

@@ -57,5 +57,12 @@ export function exchangeAt(place: string): { readonly port: number; readonly kin
   return port === undefined ? undefined : { port: Number(port), kind: kind as ExchangeKind };
 }
 
+/** One end of a transaction of SQLite: `sqlite(write to shop.db)`, `sqlite(unlock of shop.db by the worker)`. */
+export const placeOfTransaction = (end: 'write' | 'unlock', database: string, isOfWorker: boolean): string =>
+  `sqlite(${end === 'write' ? 'write to' : 'unlock of'} ${database}${isOfWorker ? ' by the worker' : ''})`;
+
+/** Takes an id or a place. */
+export const isAtTransaction = (id: string): boolean => parsePoint(id).place.startsWith('sqlite(');
+
 /** The place of a call to a provider is its effect with its verb. */
 export const isProviderWrite = (place: string): boolean => /^[\w-]+\.(do|prepare|commit|abort|undo)$/.test(place);

@@ -15,24 +15,35 @@ export interface Arrival {
   readonly worker: WorkerName | undefined;
   /** Whether its caller has closed the connection. */
   isGone(): boolean;
+  /** Its thread waits inside a write lock, which any query or other request may need. So it is held only for a prompt rival. */
+  readonly holdsLock?: true;
 }
 
 /** The columns of /proc/net/tcp. */
 const LOCAL_ADDRESS = 1;
 const REMOTE_ADDRESS = 2;
+const QUEUES = 4;
 const INODE = 9;
 
-const portIn = (address = ''): number => Number.parseInt(address.slice(address.indexOf(':') + 1), 16);
+/** An address has its port there, and the column of the queues the length of the one for receiving. */
+const afterColon = (column = ''): number => Number.parseInt(column.slice(column.indexOf(':') + 1), 16);
 
 /** Whether one of the processes has the TCP connection from the first port to the second. All must be in one network. */
 export function hasConnection(pids: readonly number[], fromPort: number, toPort: number): boolean {
   const openFiles = new Set(pids.flatMap(openFilesOf));
-  const connections = ['tcp', 'tcp6'].flatMap((table) => procFile(`${pids[0]}/net/${table}`).split('\n'));
-  return connections.some((line) => {
-    const columns = line.trim().split(/ +/);
-    const hasPorts = portIn(columns[LOCAL_ADDRESS]) === fromPort && portIn(columns[REMOTE_ADDRESS]) === toPort;
+  return socketsSeenBy(pids[0]).some((columns) => {
+    const hasPorts = afterColon(columns[LOCAL_ADDRESS]) === fromPort && afterColon(columns[REMOTE_ADDRESS]) === toPort;
     return hasPorts && openFiles.has(`socket:[${columns[INODE]}]`);
   });
+}
+
+/** Whether a connection to this port waits to be accepted, or has bytes that nobody has read. `pid` is any process in its network. */
+export const hasUnreadRequest = (pid: number, port: number): boolean =>
+  socketsSeenBy(pid).some((columns) => afterColon(columns[LOCAL_ADDRESS]) === port && afterColon(columns[QUEUES]) > 0);
+
+function socketsSeenBy(pid: number | undefined): readonly (readonly string[])[] {
+  const lines = ['tcp', 'tcp6'].flatMap((table) => procFile(`${pid}/net/${table}`).split('\n'));
+  return lines.map((line) => line.trim().split(/ +/));
 }
 
 function openFilesOf(pid: number): readonly string[] {

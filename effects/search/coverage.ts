@@ -13,7 +13,7 @@ import type { History } from '../history/history.ts';
 import { parsePoint } from '../history/points.ts';
 import { timeOf } from '../history/time.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
-import type { Run, Writer } from './run.ts';
+import { hasSeenTransactions, type Run, type Writer } from './run.ts';
 
 /** For each counted effect of one run, the calls that made it after `firstTriedAt`, when the harness began to inject faults. */
 export function writersIn(
@@ -64,8 +64,11 @@ function gapFor(effect: string, isAtProvider: boolean, root: Run, nodes: readonl
   const what = isAtProvider ? effect : `the record of ${effect}`;
 
   /** A provider that was never called has a warning of its own. */
-  if (inAnyRun.length === 0)
-    return isAtProvider ? undefined : note(`faults at the writes that make ${what}: the harness saw none of them`);
+  if (inAnyRun.length === 0 && isAtProvider) return undefined;
+  if (inAnyRun.length === 0) {
+    const unless = hasSeenTransactions(root) ? ', unless they go to SQLite' : '';
+    return note(`faults at the writes that make ${what}${unless}: the harness saw none of them`);
+  }
   const isCovered =
     inRoot.some((writer) => hasPlannedFaults(writer, root)) || inAnyRun.some((writer) => gotFault(writer, nodes));
   if (isCovered) return undefined;

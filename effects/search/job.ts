@@ -6,6 +6,7 @@
 
 import { Machine } from '../../harness/power/machine.ts';
 import type { Control, Cut } from '../../harness/power/supply.ts';
+import { hasSqliteDatabase, SqliteWatch } from '../../io/power/sqlite-watch.ts';
 import { misspeltName } from '../../model/nearest-name.ts';
 import { reportBlindSpots } from '../check/blind-spots.ts';
 import type { Followers } from '../clock/followers.ts';
@@ -16,6 +17,7 @@ import type { Driver } from '../drivers/driver.ts';
 import { driverFor } from '../drivers/index.ts';
 import { RunContext } from '../drivers/run-context.ts';
 import type { RunOptions } from '../drivers/run-options.ts';
+import { SqlitePoints } from '../drivers/sqlite-points.ts';
 import { reportBatches } from '../provider/batches.ts';
 import { reportIdleNames } from '../reader/idle-names.ts';
 import type { Site } from '../sandbox/site.ts';
@@ -54,6 +56,8 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
   readonly open?: ((context: RunContext) => Driver) | undefined;
   /** With `--power-loss`, if it can run: the path of the supervisor. */
   readonly supervisor: string | undefined;
+  /** These are the fields of `SqliteSupport`, which change during the run without faults. */
+  readonly sqlite: { readonly supervisor: string | undefined; readonly isLookedFor: boolean } | undefined;
   readonly processor: Deployment['processor'];
   newDatabase(): Database | undefined;
   /** The processes that follow this job's clock. Undefined if it runs without one. */
@@ -78,7 +82,7 @@ export class Job {
 
   /** Runs the schedule in a new process, with a new folder and database. Undefined if the search was ended first. */
   async playFresh(part: Part): Promise<Run | undefined> {
-    const { site, spec, newDatabase, supervisor, processor } = this.options;
+    const { site, spec, newDatabase, supervisor, sqlite, processor } = this.options;
     await this.clear();
     this.options.followers()?.clock.reset();
     const followers = part.isRealTime === true ? undefined : this.options.followers();
@@ -90,6 +94,8 @@ export class Job {
       processor,
     );
     if (supervisor !== undefined) this.deployment.machine = new Machine(this.deployment.dir, supervisor, part.control);
+    if (sqlite?.supervisor !== undefined)
+      this.deployment.sqlite = new SqliteWatch(this.deployment.dir, sqlite.supervisor);
     return this.play(this.deployment, part);
   }
 
@@ -100,7 +106,8 @@ export class Job {
   async playAgain(part: Part): Promise<Run | undefined> {
     const { deployment } = this;
     const isUsable = deployment?.isServing === true && deployment.followers === this.options.followers();
-    if (!isUsable) return undefined;
+    const isWatchedAsWanted = (deployment?.sqlite === undefined) === (this.options.sqlite?.supervisor === undefined);
+    if (!isUsable || !isWatchedAsWanted) return undefined;
     const isRestored = await deployment.restore();
     if (!isRestored) return undefined;
     const run = await this.play(deployment, part);
@@ -120,6 +127,8 @@ export class Job {
     if (isSearchEnded()) return undefined;
     const context = new RunContext({ ...part, spec, here, watcher, deployment });
     const halt = () => context.halt();
+    const transactions = new SqlitePoints(context);
+    if (deployment.sqlite !== undefined) deployment.sqlite.atStep = transactions.atStep;
     let keepsDeployment = false;
     signal?.addEventListener('abort', halt);
     try {
@@ -134,7 +143,7 @@ export class Job {
       keepsDeployment = isKeeping && !context.signal.aborted && hasVerdict;
       if (isSearchEnded()) return undefined;
 
-      const run = summaryOf(context, recording, history);
+      const run = { ...summaryOf(context, recording, history), ...this.sqliteIn(deployment, transactions) };
       if (deployment.machine === undefined) return run;
       /** With `--power-loss` the machine is shut down now. The run is halted first, or it would restart its worker. */
       context.watchdog.halt();
@@ -145,6 +154,11 @@ export class Job {
       context.end();
       if (!keepsDeployment) await this.clear();
     }
+  }
+
+  private sqliteIn({ sqlite, dir }: Deployment, { wasRivalUnread, wereTooMany }: SqlitePoints): Pick<Run, 'sqlite'> {
+    if (sqlite !== undefined) return { sqlite: { isWatched: true, wasRivalUnread, wereTooMany } };
+    return this.options.sqlite?.isLookedFor === true && hasSqliteDatabase(dir) ? { sqlite: { isWatched: false } } : {};
   }
 }
 

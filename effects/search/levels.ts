@@ -8,7 +8,7 @@ import { scheduleText } from '../../harness/search/faults.ts';
 import { isReached, type Node } from '../../harness/search/tree.ts';
 import type { Level } from '../../harness/search/tree-search.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
-import { exchangeAt, parsePoint } from '../history/points.ts';
+import { exchangeAt, isAtTransaction, parsePoint } from '../history/points.ts';
 import { hasPassed, type Run } from './run.ts';
 
 /** Why the search ended early; null if it did not. A time budget is the user's choice, so it may leave pairs and triples out. */
@@ -30,6 +30,10 @@ export const isOfWorkerTimer = ({ schedule }: Node<Run>, root: Run | undefined):
 export const isAtPort = ({ schedule }: Node<Run>): boolean =>
   schedule.length === 1 && exchangeAt(parsePoint(schedule[0]?.at ?? '').place) !== undefined;
 
+/** The schedule's only fault is at a transaction of SQLite. Those have no names, so one that does not come again may be a timer's. */
+export const isAtOneTransaction = ({ schedule }: Node<Run>): boolean =>
+  schedule.length === 1 && isAtTransaction(schedule[0]?.at ?? '');
+
 export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isReplay: boolean, stop: Stop): CheckVerdict {
   const { faults, planned, possible, nodes } = level;
   const unjudged = nodes.find(({ run }) => run.unjudged !== null);
@@ -41,7 +45,7 @@ export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isRepla
   if (nodes.length < planned && !mayBePartial)
     return notJudged(`${nodes.length} of ${planned} schedules were run: ${stop?.why ?? 'the others are in no shard'}`);
 
-  const mayVary = (node: Node<Run>) => isOfWorkerTimer(node, root) || isAtPort(node);
+  const mayVary = (node: Node<Run>) => isOfWorkerTimer(node, root) || isAtPort(node) || isAtOneTransaction(node);
   const mustBeReached = (node: Node<Run>) => mustBeComplete && (isReplay || !mayVary(node));
   const unreached = nodes.find((node) => isUnreached(node) && mustBeReached(node));
   if (unreached !== undefined)

@@ -20,7 +20,7 @@ import type { Spec } from '../file/spec.ts';
 import { parsePoint } from '../history/points.ts';
 import { removeFolder, startJanitor } from '../sandbox/janitor.ts';
 import { Site } from '../sandbox/site.ts';
-import { playAtItsGaps } from './gap-search.ts';
+import { type Play, playAtItsGaps } from './gap-search.ts';
 import { Job, type JobOptions, type Part } from './job.ts';
 import { Jumps } from './jumps.ts';
 import { withMissingSync } from './missing-sync.ts';
@@ -29,6 +29,7 @@ import { betterOf, mayWorkInRealTime, whyClockCannotWork } from './real-time.ts'
 import { isReused, Reuse } from './reuse.ts';
 import { playRoot } from './root.ts';
 import type { Run } from './run.ts';
+import { SqliteSupport } from './sqlite.ts';
 
 export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly spec: Spec;
@@ -39,6 +40,8 @@ export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly isPruned?: boolean;
   /** One process may serve many schedules, if the file allows it. */
   readonly mayReuse?: boolean;
+  /** The transactions of SQLite are fault points, if the program turns out to use it. */
+  readonly watchesSqlite?: boolean;
   /** It plays saved failures. */
   readonly isReplay?: boolean;
   /** Set if the clock must not be used. */
@@ -68,12 +71,14 @@ export class EffectsPlayer {
   private knownWhyRealTime: string | undefined;
   private readonly processor = { isAlwaysBusy: false };
   private readonly reuse: Reuse | undefined;
+  private readonly sqlite: SqliteSupport | undefined;
 
   constructor(options: PlayerOptions) {
     const { spec, mayReuse = false } = options;
     this.options = options;
     this.knownWhyRealTime = options.whyRealTime ?? whyClockCannotWork(spec);
     this.reuse = mayReuse && isReused(spec) ? new Reuse(spec) : undefined;
+    this.sqlite = options.watchesSqlite === true ? new SqliteSupport() : undefined;
     /** This cleans up if the harness exits before `close` is called. */
     process.once('exit', this.removeAll);
   }
@@ -99,10 +104,12 @@ export class EffectsPlayer {
           return this.playOnJob({ ...part, schedule: scheduleWithJump, grain, traced, isRealTime }, needsNewProcess);
         });
       const playWithOutages = (part: Part) => playOutlastingRetries(part, spec, playWithJumps);
-      if (isRoot) return playRoot(spec, jobs, playWithJumps);
+      const playRootBy = (play: Play) => playRoot(spec, jobs, play);
+      if (isRoot) return this.sqlite?.root(playRootBy, playWithJumps) ?? playRootBy(playWithJumps);
       return playAtItsGaps({ schedule, root, action }, isReplay, playWithOutages);
     };
 
+    this.sqlite?.follow(root);
     this.knownWhyRealTime ??= root?.whyRealTime ?? root?.unclocked;
     const whyRealTime = this.whyRealTime();
     const run = await playOnce(false);
@@ -200,6 +207,7 @@ export class EffectsPlayer {
       signal,
       open,
       supervisor,
+      sqlite: this.sqlite,
       site,
       isKeeping,
       newDatabase,

@@ -24,6 +24,7 @@ import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import { isAboutUntestedPort, portLinesLeftOut } from './ports.ts';
 import type { Run } from './run.ts';
 import { COUNTED_SLEEPS, LATE_WORK, NO_JOB, ONE_CONSUMER, TIMELESS } from './scope.ts';
+import { withLimitsOfSqlite } from './sqlite-limits.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -103,7 +104,7 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
     unseen: [
       ...(stop?.isBudget === true ? [`the schedules that did not run: ${stop.why}`] : []),
       ...(power?.limitations ?? []),
-      ...limitationsOf(plan, nodes),
+      ...withLimitsOfSqlite(limitationsOf(plan, nodes), nodes),
       ...notedGaps.map(({ text }) => text),
     ],
     search: searchResultOf(plan, levels),

@@ -14,6 +14,7 @@ import { rowSchema } from '../advice/rows.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
 import { lookedUpSchema } from '../file/lookups.ts';
 import { gapsSchema } from '../history/gaps.ts';
+import { isAtTransaction } from '../history/points.ts';
 
 /** A call or a statement that has made an effect. */
 const writerSchema = z.object({
@@ -116,6 +117,17 @@ export const runSchema = playedSchema.extend({
   whyRealTime: z.string().optional(),
   /** In real time, that is `limits.repairMs`. */
   horizonMs: z.number().optional(),
+  /** Only of a program that has a database of SQLite in its folder. `whyNot` is only in the run without faults. */
+  sqlite: z
+    .object({
+      /** Its transactions were fault points. */
+      isWatched: z.boolean(),
+      whyNot: z.string().optional(),
+      /** These two are explained in `SqlitePoints`. */
+      wasRivalUnread: z.boolean().optional(),
+      wereTooMany: z.boolean().optional(),
+    })
+    .optional(),
   /** With `--power-loss`: what its power cuts have tested. */
   power: totalsSchema.optional(),
   /** Which names of the file it has found, and which it has looked for in vain. */
@@ -142,6 +154,9 @@ export const caseIdOf = ({ rule, effect }: Run['harms'][number]): string => case
 
 /** The run was judged, and has violated nothing. */
 export const hasPassed = (run: Run | undefined): boolean => run?.broken.length === 0 && run.unjudged === null;
+
+/** A transaction of SQLite was one of its fault points. */
+export const hasSeenTransactions = ({ points }: Run): boolean => points.some(({ id }) => isAtTransaction(id));
 
 /** Makes the run one that is not judged, for the reason `unjudged`. Its violations are dropped. */
 export const excused = (run: Run, blame: Run['blame'], unjudged: string): Run => ({

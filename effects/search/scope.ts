@@ -51,6 +51,9 @@ export const ONE_CONSUMER =
 
 export const NO_JOB = 'faults at the worker: within the horizon, the harness saw only polls of it, or nothing';
 
+/** These lines are untrue once the transactions of SQLite are fault points. */
+export const BETWEEN_WRITES: readonly string[] = [false, true].map((hasRedis) => betweenWritesText(hasRedis, false));
+
 /** The lines under "Not seen". Those that matter most come first, since a report shows only a few. */
 function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): string[] {
   const { clock, worker, server, database, redis, actions, services, effects } = spec;
@@ -85,7 +88,7 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
   if (hasClock) lines.push(...limitsOfClock(clock, spec));
   addIf(server?.url !== undefined, 'kills: the server was running already');
   addIf((database?.ignore ?? redis?.ignore) !== undefined, 'faults at the statements that the file ignores');
-  addIf(actions.length > 0 && database === undefined, betweenWritesText(spec, cutsPower));
+  addIf(actions.length > 0 && database === undefined, betweenWritesText(redis !== undefined, cutsPower));
   addIf(hasStatements && actions.length === 0, 'races between two statements: rivals need "actions"');
   addIf(!hasClock && !hasJobs, TIMELESS);
   addIf(
@@ -144,9 +147,9 @@ function limitsOfClock(clock: string, spec: Spec): readonly string[] {
 }
 
 /** Without `database` the harness does not see the program's writes. `--power-loss` sees enough of them to inject kills. */
-function betweenWritesText({ redis }: Spec, cutsPower: boolean): string {
+function betweenWritesText(hasRedis: boolean, cutsPower: boolean): string {
   const [unseen, faults] = cutsPower ? ['races', 'rivals'] : ['races and kills', 'rivals and kills'];
-  const places = redis ? 'providers and Redis' : 'providers';
+  const places = hasRedis ? 'providers and Redis' : 'providers';
   return `${unseen} between two writes of the program: ${faults} are injected only at its calls to ${places}`;
 }
 

@@ -19,6 +19,7 @@ import { prunedSingles } from './pruning.ts';
 import { BY_FLAG, FOR_POWER_LOSS } from './real-time.ts';
 import { type EffectsResult, resultOf } from './result.ts';
 import { caseIdOf, excused, type Run, runSchema } from './run.ts';
+import { hasFaultsForSqlite } from './sqlite.ts';
 import { traced } from './tracing.ts';
 
 export interface SearchOptions extends Required<DriverOptions> {
@@ -134,6 +135,8 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
     /** A process that has served another schedule would bring its unsynced writes along. */
     mayReuse: plan.only === null && supervisor === undefined,
     supervisor: supervisor !== undefined && 'path' in supervisor ? supervisor.path : undefined,
+    /** A process can have only one supervisor, and that of `--power-loss` makes each sync a fault point. */
+    watchesSqlite: supervisor === undefined && hasFaultsForSqlite(spec),
     isReplay: plan.only !== null,
     whyRealTime: whyRealTimeFor(plan, spec),
     jobs,
