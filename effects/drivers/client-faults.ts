@@ -6,7 +6,7 @@
 import { CLIENT_FAULTS, type ClientFaultName } from '../../harness/search/faults.ts';
 import { jsonText, parseExactly } from '../../io/exact-json.ts';
 import { leavesOf } from '../../io/values.ts';
-import { allowed, isFirst, routeOf, type WritingVerb } from '../file/spec.ts';
+import { allowed, type Effect, isFirst, routeOf, type Spec, type WritingVerb } from '../file/spec.ts';
 import type { Outcome } from '../history/events.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
 import type { Session } from './session.ts';
@@ -211,9 +211,7 @@ const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
   },
   overtaken: {
     applies({ session: { context }, order, verb, undo }) {
-      const abort = verb === 'prepare' ? routeOf(order.effect, 'abort') : undefined;
-      const canAbortFirst = context.spec.version > 1 && abort !== undefined && !needsId(abort) && !abort.event;
-      return undo !== undefined || canAbortFirst;
+      return undo !== undefined || (verb === 'prepare' && canAbortFirst(order.effect, context.spec));
     },
     async act({ session, order, verb, undo }) {
       /** An early abort that does not succeed is forgotten, so that the flow can still send its own. */
@@ -244,3 +242,9 @@ const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
     },
   },
 };
+
+/** Whether the resource's abort can be sent without a response to its prepare. */
+export function canAbortFirst(resource: Effect, { version }: Spec): boolean {
+  const abort = routeOf(resource, 'abort');
+  return version > 1 && abort !== undefined && !needsId(abort) && !abort.event;
+}

@@ -4,7 +4,7 @@
  */
 
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import { jsonIn, placeholdersIn, type Values } from '../../io/values.ts';
+import { jsonIn, placeholdersIn, pointedAt, type Values } from '../../io/values.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import { placeOf } from '../file/lookups.ts';
 import { isLocal, type Route, routeOf, routeText } from '../file/spec.ts';
@@ -161,4 +161,16 @@ export async function read(session: Session, order: ClientOrder): Promise<Pick<A
       `${routeText(list)} got ${status === null ? 'no reply' : `an error: ${excerpt(text)}`}`,
     );
   return { text, json };
+}
+
+/** What the query of an invariant finds. `order.effect` is the invariant. */
+export async function invariantValue(session: Session, order: ClientOrder): Promise<unknown> {
+  const { effect: invariant } = order;
+  const { text, json } = await read(session, order);
+  const pointer = routeOf(invariant, 'list')?.each;
+  if (pointer === undefined) return json === undefined ? text.trim() : json;
+  const value = pointedAt(json, pointer);
+  if (value !== undefined) return value;
+  const place = placeOf(session.context.spec, invariant.place ?? []);
+  throw new CouldNotRun('adapter', `${place}: the answer for ${invariant.name} has nothing at "${pointer}"`);
 }

@@ -2,16 +2,13 @@
  * Reads an application's records, which are its books and its invariants, for each of its customers. A *snapshot* is one reading of
  * them all, and goes into the history. A *sighting* is a reading of a single record while a failure is replayed.
  */
-import { CouldNotRun } from '../../io/could-not-run.ts';
-import { pointedAt } from '../../io/values.ts';
-import { placeOf } from '../file/lookups.ts';
-import { type Action, type Effect, type Invariant, routeOf } from '../file/spec.ts';
+import type { Action, Effect, Invariant } from '../file/spec.ts';
 import { stateOf } from '../history/counts.ts';
 import type { InvariantReading, RecordReading, Snapshot } from '../history/history.ts';
 import { isNothing, oneLine, type Sighting } from '../history/records.ts';
 import { orderOf } from './client-order.ts';
 import type { Customer } from './customer.ts';
-import { read, readRecord, sightOf } from './queries.ts';
+import { invariantValue, readRecord, sightOf } from './queries.ts';
 import type { RunContext } from './run-context.ts';
 import type { Session } from './session.ts';
 
@@ -87,7 +84,10 @@ export class RecordReader {
     for (const invariant of invariants)
       for (const customer of invariant.unchangedAfter === undefined ? customers : customers.slice(0, 1))
         if (this.canRead(invariant, customer))
-          readings.push({ name: invariant.name, value: await this.valueOf(invariant, customer) });
+          readings.push({
+            name: invariant.name,
+            value: await invariantValue(this.session, orderOf(customer, invariant)),
+          });
     return readings;
   }
 
@@ -99,15 +99,5 @@ export class RecordReader {
     if (canSend) lookups.find(place);
     else lookups.miss(place, `${name} was never read: it needs a value that no answer had`, true);
     return canSend;
-  }
-
-  private async valueOf(invariant: Invariant, customer: Customer): Promise<unknown> {
-    const { text, json } = await read(this.session, orderOf(customer, invariant));
-    const pointer = routeOf(invariant, 'list')?.each;
-    if (pointer === undefined) return json === undefined ? text.trim() : json;
-    const value = pointedAt(json, pointer);
-    if (value !== undefined) return value;
-    const place = placeOf(this.context.spec, invariant.place ?? []);
-    throw new CouldNotRun('adapter', `${place}: the answer for ${invariant.name} has nothing at "${pointer}"`);
   }
 }

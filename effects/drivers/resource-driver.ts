@@ -2,20 +2,37 @@
  * Drives a server whose effects are described as resources. A *flow* is a sequence of requests for one order, and each request
  * is a *step*. A resource with all verbs has three flows: prepare and commit; prepare and abort; prepare, commit and undo. A
  * run takes a new order through each. All faults of a schedule are injected in one flow, and the orders of the others must come
- * through unharmed.
+ * through unharmed. A participant of TCC gets a fourth flow, in which the client does not retry its prepare, but gives up and aborts.
  */
 import { check, mayResolveLater, type Violation } from '../check/check.ts';
 import { retryWindowOf } from '../file/lifetimes.ts';
-import { type Effect, isFirst, providersOf, routeOf, WRITING_VERBS, type WritingVerb } from '../file/spec.ts';
+import {
+  allowed,
+  type Effect,
+  isFirst,
+  providersOf,
+  routeOf,
+  type Spec,
+  WRITING_VERBS,
+  type WritingVerb,
+} from '../file/spec.ts';
 import type { State } from '../history/events.ts';
-import { hasFaultIn, type Operation, type Order, type RecordReading, type Snapshot } from '../history/history.ts';
+import {
+  hasFaultIn,
+  type InvariantReading,
+  type Operation,
+  type Order,
+  type RecordReading,
+  type Snapshot,
+} from '../history/history.ts';
 import type { Sighting } from '../history/records.ts';
 import type { Call } from '../provider/request.ts';
 import type { ClientOf } from './client.ts';
-import { faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
-import type { ClientOrder } from './client-order.ts';
+import { canAbortFirst, faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
+import { type ClientOrder, needsId } from './client-order.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
-import { readRecord, sightOf } from './queries.ts';
+import type { Scope } from './fault-points.ts';
+import { invariantValue, readRecord, sightOf } from './queries.ts';
 import type { RunContext } from './run-context.ts';
 import { Session } from './session.ts';
 import { deliverLateCalls, recover } from './settling.ts';
@@ -34,6 +51,17 @@ function flowsOf(resource: Effect): readonly (readonly WritingVerb[])[] {
   const forward: WritingVerb[] = routeOf(resource, 'do') === undefined ? ['prepare', 'commit'] : ['do'];
   const all: WritingVerb[][] = [forward, ['prepare', 'abort'], [...forward, 'undo']];
   return all.filter((verbs) => verbs.every((verb) => routeOf(resource, verb) !== undefined));
+}
+
+/**
+ * Whether a coordinator may abort after a prepare without a clear outcome, as one of TCC does. The fault `overtaken` asks the same of
+ * the abort, so a file that leaves it out is not asked. Nor is one with providers, whose late calls may outlast any abort.
+ */
+function mayBeGivenUp(resource: Effect, spec: Spec): boolean {
+  const hasOwnStore = (spec.database ?? spec.redis ?? spec.allow) !== undefined;
+  const isAsked = allowed(['overtaken'], spec, resource).length > 0 || spec.unselected?.includes('overtaken') === true;
+  const canAbort = routeOf(resource, 'prepare') !== undefined && canAbortFirst(resource, spec);
+  return canAbort && isAsked && hasOwnStore && spec.services.length === 0;
 }
 
 interface Flow {
@@ -90,8 +118,10 @@ export class ResourceDriver implements Driver {
   async run(): Promise<Recording> {
     const { context, session } = this;
     await session.process.ensureRunning();
-    for (const resource of context.spec.effects.filter(({ at }) => at === undefined))
+    const resources = context.spec.effects.filter(({ at }) => at === undefined);
+    for (const resource of resources)
       for (const [index, verbs] of flowsOf(resource).entries()) await this.runFlow(resource, verbs, index === 0);
+    for (const resource of resources.filter((each) => mayBeGivenUp(each, context.spec))) await this.giveUp(resource);
     await context.faults.within({ name: 'end' }, () => session.background.passHorizon());
     await deliverLateCalls(context);
     if (context.spec.recover !== undefined) await session.process.ensureRunning();
@@ -134,6 +164,27 @@ export class ResourceDriver implements Driver {
       const outcome = await session.sendUntilClear(other, first);
       if (outcome === 'ok' && first === 'prepare') await session.sendUntilClear(other, 'commit');
     }
+    await this.finish(flow, order, scope);
+  }
+
+  /** The prepare is sent once, with faults at the program's calls. Whatever comes of it, an abort follows. */
+  private async giveUp(resource: Effect): Promise<void> {
+    const { context, session } = this;
+    const flow: Flow = { orders: [], from: context.events.length };
+    this.flows.push(flow);
+    const order = this.newOrder(resource, flow);
+    const scope = { name: `${resource.name}.give-up`, isSpared: context.faults.injectedCount > 0 };
+    await context.faults.within(scope, () => session.sendOnce(order, 'prepare'));
+    if (order.isPending === true) await session.sendUntilClear(order, 'prepare');
+    await session.awaitWorker();
+    await session.background.awaitGap(resource.name);
+    await session.sendUntilClear(order, 'abort');
+    await this.finish(flow, order, scope);
+  }
+
+  /** Waits for the work that the flow's requests have left. */
+  private async finish(flow: Flow, order: ClientOrder, scope: Scope): Promise<void> {
+    const { context, session } = this;
     await context.until(context.provider.idle());
     await session.deliveries.drain();
     await session.awaitWorker();
@@ -210,7 +261,22 @@ export class ResourceDriver implements Driver {
     const eventCount = this.context.events.length;
     const records: RecordReading[] = [];
     for (const order of this.orders) records.push(...[(await readRecord(this.session, order)) ?? []].flat());
-    return { moment, eventCount, records, invariants: [] };
+    return { moment, eventCount, records, invariants: await this.readInvariants(moment) };
+  }
+
+  /** An invariant that names the order is read for each one. */
+  private async readInvariants(moment: Snapshot['moment']): Promise<readonly InvariantReading[]> {
+    const readings: InvariantReading[] = [];
+    for (const invariant of this.context.spec.always.filter(({ eventually }) => !eventually || moment !== 'idle')) {
+      const namesOrder = /\{(order|id)\b/.test(JSON.stringify(invariant.routes));
+      const known = this.orders.filter(({ ids }) => ids.length > 0 || !invariant.routes.some(needsId));
+      for (const order of namesOrder ? known : known.slice(0, 1))
+        readings.push({
+          name: invariant.name,
+          value: await invariantValue(this.session, { ...order, effect: invariant }),
+        });
+    }
+    return readings;
   }
 
   /** Reads the lists at the end. If they contradict a response in a flow that was not waited for, it waits now and reads again. */

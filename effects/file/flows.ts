@@ -150,10 +150,17 @@ export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): vo
   for (const member of ['given', 'actions', 'books', 'always'] as const) {
     const isThere = spec[member].length > 0;
     problem(isThere && spec.version === 1, [member], `Version 1 has no "${member}".`, 'Write "version": 2.');
-    const isUsed = actions.length > 0 || (isOfHooks && member === 'always');
+    const isUsed = actions.length > 0 || (member === 'always' && (isOfHooks || spec.server !== undefined));
     problem(isThere && !isUsed, [member], `"${member}" needs "actions".`, 'See docs/guides/applications.md.');
   }
   checkStores(spec, problem);
+  for (const { name, unchangedAfter } of actions.length === 0 ? spec.always : [])
+    problem(
+      unchangedAfter !== undefined,
+      ['always', name, 'unchangedAfter'],
+      'The file has no "actions".',
+      'Remove it.',
+    );
   if (actions.length === 0) return;
   problem(spec.server === undefined, ['actions'], 'Only a server has actions.', 'Write "serve" or "mcp".');
   for (const { name, at } of effects)

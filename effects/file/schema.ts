@@ -299,7 +299,11 @@ export const effectsFileSchema = z.strictObject({
     .record(name, z.union([call, bookObject]))
     .optional()
     .describe("Queries for the program's own record of each effect, by the effect's name."),
-  allOrNone: z.array(name).min(2).optional().describe('Effects that must all be applied, or none of them.'),
+  allOrNone: z
+    .array(name)
+    .min(2)
+    .optional()
+    .describe('Effects or books that must all be applied for an order, or none of them.'),
   without,
   limits: z
     .strictObject({

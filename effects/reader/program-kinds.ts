@@ -31,8 +31,7 @@ const SCRIPT: ProgramKind = {
 
 const idle = {
   outcome: 'Remove it.',
-  allOrNone:
-    'Remove it. A success must make all effects of its action, and a book under "books" ties an effect to a record.',
+  allOrNone: 'Remove it, or describe the server by "actions". A success must make all effects of its request anyway.',
 };
 
 const SERVICE: ProgramKind = {

@@ -49,8 +49,9 @@ export function readSpec(value: unknown, lineOf?: LineOf, { isOfHooks = false } 
   checkPayloads(spec, problem);
   for (const service of spec.services) checkService(service, spec, problem);
   for (const effect of spec.effects) checkEffect(effect, spec, problem);
+  const counted = [...spec.effects, ...spec.books];
   for (const [index, name] of (spec.allOrNone ?? []).entries())
-    problem(!has(spec.effects, name), ['allOrNone', index], `There is no effect "${name}".`, oneOf(spec.effects, name));
+    problem(!has(counted, name), ['allOrNone', index], `There is no effect "${name}".`, oneOf(counted, name));
   return problems.length === 0 ? parsed(spec) : { ok: false, problems };
 }
 
@@ -116,7 +117,7 @@ function checkSubject(spec: Spec, problem: Problem): void {
   const { idle, check } = PROGRAM_KINDS[kind];
   for (const [member, remedy] of Object.entries(idle))
     problem(
-      spec[member as keyof Spec] !== undefined,
+      spec[member as keyof Spec] !== undefined && !(member === 'allOrNone' && spec.actions.length > 0),
       [member],
       `"${member}" would do nothing beside "${kinds[0] ?? 'actions'}".`,
       remedy,

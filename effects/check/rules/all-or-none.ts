@@ -5,8 +5,11 @@
  * makes only once for the whole run has no such name, and is compared with every order. If the `same` of two effects names the
  * order by different values, the rule is skipped, with a warning.
  *
+ * Beside `actions`, they are compared customer by customer.
+ *
  * The branches of an XA transaction are always held to this rule. A client's retry may mend their split, but no client must retry.
  */
+import { formOf } from '../../file/spec.ts';
 import { splitOfXaIn } from '../../history/branches.ts';
 import { countsOf } from '../../history/counts.ts';
 import { type History, isOpen, wasRefused } from '../../history/history.ts';
@@ -27,8 +30,13 @@ export const ALL_OR_NONE: Rule = {
     const splits = splitOfXaIn(input.history.events) === undefined ? [] : [SPLIT_TRANSACTION];
     if (!isFinished(input.history)) return splits;
     const listed = listedAccountsOf(input);
-    const orders = new Set(listed.map(({ order }) => order.stableName));
-    return [...splits, ...[...orders].flatMap((order) => violationFor(order, listed) ?? [])];
+    const groups =
+      formOf(input.spec) === 'script'
+        ? [listed]
+        : input.history.orders.map((own) => listed.filter(({ order }) => order === own));
+    const violationsIn = (group: readonly Account[]) =>
+      [...new Set(group.map(({ order }) => order.stableName))].flatMap((order) => violationFor(order, group) ?? []);
+    return [...splits, ...groups.flatMap(violationsIn)];
   },
   situation: {
     otherwise:
