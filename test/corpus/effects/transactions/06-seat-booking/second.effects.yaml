@@ -1,0 +1,11 @@
+format: composite-finality/effects
+version: 2
+passEnv: [TWIN]
+serve: { run: node seats.mjs, port: "env:PORT", ready: GET /health }
+database: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f seats.sql {database.url}" }
+effects:
+  seats:
+    prepare: { call: POST /try, body: { id: "{order}", flight: f1, seats: 2 }, failed: { status: 409 } }
+    commit: { call: POST /confirm, body: { id: "{order}", flight: f1, seats: 2 }, failed: { status: 409 } }
+    abort: { call: POST /cancel, body: { id: "{order}", flight: f1, seats: 2 }, failed: { status: 409 } }
+    list: { sql: "select state from branches where id = '{order}'", state: /state, held: [tried], stands: [confirmed], gone: [cancelled] }
