@@ -88,7 +88,10 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
   if (hasClock) lines.push(...limitsOfClock(clock, spec));
   addIf(server?.url !== undefined, 'kills: the server was running already');
   addIf((database?.ignore ?? redis?.ignore) !== undefined, 'faults at the statements that the file ignores');
-  addIf(actions.length > 0 && database === undefined, betweenWritesText(redis !== undefined, cutsPower));
+  addIf(
+    actions.length > 0 && database === undefined && portLines.later.length === 0,
+    betweenWritesText(redis !== undefined, cutsPower),
+  );
   addIf(hasStatements && actions.length === 0, 'races between two statements: rivals need "actions"');
   addIf(!hasClock && !hasJobs, TIMELESS);
   addIf(
@@ -100,7 +103,10 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
     `races and kills inside ${database?.kind === 'mysql' ? 'one statement, ' : ''}a stored procedure or a query of several statements`,
   );
   lines.push(...portLines.later);
-  addIf(actions.length > 1, 'three requests that meet');
+  addIf(
+    actions.length > 1,
+    'three requests that meet; and a later request after a fault, unless pairs of faults were run',
+  );
   addIf(isReused(spec), 'faults that need a process which has served nobody yet: "serve": { "fresh": true }');
   addIf(mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`);
   addIf(hasUncountedAmounts, 'amounts, except at providers whose effects name their "amount"');

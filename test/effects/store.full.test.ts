@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { sizeOf } from '../search.ts';
 import { bothWays } from './reuse.ts';
-import { failedIn, fileOf, only, tester } from './tested.ts';
+import { failedIn, fileOf, flat, only, tester } from './tested.ts';
 
 const files = tester();
 const STORE = { ...fileOf('store'), limits: { settleMs: 20, slowMs: 50 } };
@@ -46,13 +46,13 @@ describe('a worker that sends the receipt after the answer', () => {
 
   it('may take its time to try again', async () => {
     const { exitCode, text, result } = await files.tested(withWorker('', 60_000));
-    expect([exitCode, result.search?.levels[1]?.ran], text).toEqual([0, 5]);
+    expect([exitCode, result.search?.levels[1]?.ran], text).toEqual([0, 8]);
   });
 
   it('is killed too', async () => {
     const { result, text } = await files.tested({ ...withWorker('marksFirst', 3_000), ...only('kill-before') });
     expect(failedIn(result), text).toEqual(['SAGA-SUCCESS.mail']);
-    expect(text).toContain('limits.repairMs');
+    expect(flat(text)).toContain('If the job comes back only after the horizon');
   });
 
   it('that ends by itself is no pass', async () => {

@@ -26,6 +26,8 @@ export interface Batch {
   readonly faults: readonly KnownFault[];
   /** Its programs would reach a real host if they were not contained. */
   readonly isOnlyContained?: boolean;
+  /** By the port that its files and schedules name, the one at which the test has started that server. */
+  readonly ports?: Map<number, number>;
   /** Installs what the programs need. `scratch` is an empty folder. */
   prepare?(scratch: string): void;
   /** The effects file or its path, and the variables that the file passes on to the program. */
@@ -198,6 +200,43 @@ export const TRYTON: Batch = {
   programOf: (name) => ({ file: join(ROOT, `examples/tryton/${name}.effects.yaml`) }),
 };
 
+/** Puts the ports of the batch's servers into a file or a schedule. */
+export const withPorts = ({ ports }: Batch, text: string): string =>
+  text.replace(/\b\d{4,5}\b/g, (port) => String(ports?.get(Number(port)) ?? port));
+
+/** 08 is missing, since no single fault shows its harm. */
+export const TRANSACTIONS: Batch = {
+  folder: 'transactions',
+  faults: Object.entries({
+    '01-regional-transfers': 'SAGA-LEAK.prepared-transaction',
+    '02-invoice-books': 'EFFECT-ACK.receivable',
+    '03-sharded-stock': 'EFFECT-ALL-OR-NONE.xa-transaction',
+    '04-flash-sale': 'SAGA-LEAK.stock',
+    '05-wallet-checkout': 'EFFECT-INVARIANT.money-adds-up',
+    '06-seat-booking': 'SAGA-LEAK.seats',
+    '07-order-outbox': 'EFFECT-ACK.shipment',
+    '09-loyalty-points': 'EFFECT-ACK.award',
+    '10-quote-lines': 'EFFECT-INVARIANT.total-is-sum',
+  }).map(([name, rule]) => ({ name, rules: [rule], search: { jobs: 1 } })),
+  ports: new Map(),
+  isOnlyContained: true,
+  prepare(scratch) {
+    const connections = join(ROOT, 'examples/connections');
+    installIn(connections);
+    cpSync(inCorpus('effects/transactions'), scratch, { recursive: true });
+    mkdirSync(join(scratch, 'node_modules'));
+    const owners = { pg: ROOT, mysql2: ROOT, ioredis: ROOT, amqplib: connections, mongodb: connections };
+    for (const [name, owner] of Object.entries(owners))
+      symlinkSync(join(owner, 'node_modules', name), join(scratch, 'node_modules', name));
+  },
+  programOf(name, twin, scratch) {
+    const files = ['second', 'app'].map((each) => join(scratch, name, `${each}.effects.yaml`));
+    const file = join(scratch, name, 'with-ports.effects.yaml');
+    writeFileSync(file, withPorts(this, readFileSync(files.find((each) => existsSync(each)) ?? '', 'utf8')));
+    return { file, env: { TWIN: twin === 'faulty' ? 'defective' : 'repaired' } };
+  },
+};
+
 export const BATCHES: Readonly<Record<string, Batch>> = {
   first: FIRST_BATCH,
   reported: REPORTED,
@@ -208,6 +247,7 @@ export const BATCHES: Readonly<Record<string, Batch>> = {
   timeouts: TIMEOUTS,
   vendure: VENDURE,
   tryton: TRYTON,
+  transactions: TRANSACTIONS,
 };
 
 export function faultIn({ faults, folder }: Batch, name: string): KnownFault {

@@ -11,8 +11,8 @@ import { EFFECTS } from '../../../runs/roles.ts';
 import type { Journal } from '../../../sims/run/journal.ts';
 import { sizeOf } from '../../search.ts';
 import { failedIn, flat, tester } from '../tested.ts';
-import { type Batch, type KnownFault, namesHarmOf, type Runner, runnerOf, type Twin } from './batches.ts';
-import { caughtBy, savedFailureOf } from './caught-by.ts';
+import { type Batch, type KnownFault, namesHarmOf, type Runner, runnerOf, type Twin, withPorts } from './batches.ts';
+import { type Caught, caughtBy, savedFailureOf } from './caught-by.ts';
 
 /** The harness confirms a failure by two more runs. Those are repeats, so by default only `.ci/search` makes them. */
 const CONFIRMS: boolean = sizeOf({ sample: false, whole: true });
@@ -77,13 +77,14 @@ export interface Replayer {
 export function replayerOf(batch: Batch): Replayer {
   const { folder, written } = tester();
   const run = runnerOf(batch, folder);
+  const recorded = (name: string): Caught => JSON.parse(withPorts(batch, JSON.stringify(caughtBy(batch.folder, name))));
   const replay: Replayer['replay'] = (name, twin) =>
-    run(name, twin, { schedule: written(savedFailureOf(name, caughtBy(batch.folder, name))) });
+    run(name, twin, { schedule: written(savedFailureOf(name, recorded(name))) });
   return {
     run,
     replay,
     async expectCaught(fault, options) {
-      const { breaks, steps } = caughtBy(batch.folder, fault.name);
+      const { breaks, steps } = recorded(fault.name);
       const tested = await replayedAsPlanned([steps], () => replay(fault.name, 'faulty'), options);
       expect(failedIn(tested.result), tested.text).toEqual(expect.arrayContaining(breaks));
       expect(namesHarmOf(fault, breaks), tested.text).toBe(true);
@@ -92,7 +93,7 @@ export function replayerOf(batch: Batch): Replayer {
     async expectAllCaught() {
       const corpus = join(folder, 'failures');
       mkdirSync(corpus);
-      const failures = batch.faults.map(({ name }) => savedFailureOf(name, caughtBy(batch.folder, name)));
+      const failures = batch.faults.map(({ name }) => savedFailureOf(name, recorded(name)));
       for (const failure of failures) writeFileSync(join(corpus, `${failure.target}.json`), JSON.stringify(failure));
       const schedules = failures.map(({ steps }) => steps);
       const tested = await replayedAsPlanned(schedules, () => run(batch.folder, 'faulty', { corpus, jobs: 1 }));

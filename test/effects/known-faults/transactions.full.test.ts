@@ -1,0 +1,16 @@
+/** The programs in test/corpus/effects/transactions/, after public reports about XA, TCC, brokers and documents. */
+import { beforeAll } from 'vitest';
+import { servers } from '../stores/servers.ts';
+import { TRANSACTIONS } from './batches.ts';
+import { replayerOf } from './replay.ts';
+import { testReplays, testSearches } from './twins.ts';
+
+const replayer = replayerOf(TRANSACTIONS);
+const { rabbitmq, mongodb } = servers();
+
+beforeAll(async () => {
+  TRANSACTIONS.ports?.set(5672, await rabbitmq()).set(27_017, await mongodb());
+});
+
+testReplays(replayer, TRANSACTIONS.faults);
+testSearches(replayer, TRANSACTIONS.faults);
