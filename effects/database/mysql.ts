@@ -18,6 +18,12 @@ const PATIENCE = [
   '--max-connections=400',
 ];
 
+/**
+ * The clock is set back between two programs, and InnoDB's pool starts no further thread until it has caught up. A purge that waited
+ * for other threads would then keep its tables locked for ever.
+ */
+const ONE_PURGE_THREAD = '--innodb-purge-threads=1';
+
 /** An anonymous login at localhost would outrank one for any host. */
 const loginsOf = (user: string): readonly string[] => [`${user}@'%'`, `${user}@localhost`];
 
@@ -57,7 +63,7 @@ export const MYSQL: Engine = {
     await run('mariadb-install-db', [...common, '--auth-root-authentication-method=normal', '--skip-test-db']);
     const own = [`--socket=${path}`, '--skip-networking', `--init-file=${first}`, '--character-set-server=utf8mb4'];
     return {
-      server: start('mariadbd', [...common, ...own, ...PATIENCE]),
+      server: start('mariadbd', [...common, ...own, ...PATIENCE, ONE_PURGE_THREAD]),
       account: { address: { path }, user: 'root', password },
     };
   },
@@ -150,8 +156,8 @@ export const MYSQL: Engine = {
   async drop(admin, name) {
     const others = `select id from information_schema.processlist where db = '${name}' and id <> connection_id()`;
     for (const { id } of await admin.rows(others)) await admin.rows(`kill ${id}`).catch(() => {});
-    /** Another database may have a foreign key to this one. */
-    await admin.rows('set foreign_key_checks = 0');
+    /** Another database may have a foreign key to this one. The usual wait for a lock is a day. */
+    await admin.rows('set foreign_key_checks = 0, lock_wait_timeout = 60');
     await admin.rows(`drop database if exists ${quoted(name)}`);
   },
   /** The table of InnoDB's transactions is a cache that stays old while it is polled, so the status is read. */
