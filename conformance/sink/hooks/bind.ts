@@ -1,4 +1,10 @@
-/** Compiles the routes of an effects file into a binding for the kit and, apart from it, a sample act for tests. */
+/**
+ * Compiles the routes of an effects file into a binding for the kit and, apart from it, a sample act for tests.
+ *
+ * No sample may remain in a binding, since it would be paid in production. So a file is refused if a literal may be a sample and has no
+ * place in the act: a number, or the name or value of a sample, in a later body, `where`, a path, a query, a header, or beside a
+ * placeholder in a string. The message names the `bind` that settles it.
+ */
 
 import { isForOneOrder } from '../../../effects/drivers/items.ts';
 import { type Effect, isFirst, type Route, routeOf, type Spec, variableOf } from '../../../effects/file/spec.ts';

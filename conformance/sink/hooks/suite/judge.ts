@@ -1,4 +1,9 @@
-/** The duties of hooks, as functions of what was called, what was answered and what the books hold. */
+/**
+ * The duties of hooks, as functions of what was called, what was answered and what the books hold.
+ *
+ * Hooks with their own books and no `list` are judged by their responses alone. Retries of a `post` must give the same reference, and a
+ * `post` after `release` must not be done. If a post fails and nothing shows whether its hold existed, both `reserve` and `post` are named.
+ */
 
 import { asText } from '../../../../io/values.ts';
 import type { HookName, Hooks } from '../../../../kit/sink/hooks.ts';
