@@ -52,7 +52,9 @@ export const ONE_CONSUMER =
 export const NO_JOB = 'faults at the worker: within the horizon, the harness saw only polls of it, or nothing';
 
 /** These lines are untrue once the transactions of SQLite are fault points. */
-export const BETWEEN_WRITES: readonly string[] = [false, true].map((hasRedis) => betweenWritesText(hasRedis, false));
+export const BETWEEN_WRITES: readonly string[] = [false, true].flatMap((hasRedis) =>
+  [false, true].map((hasPorts) => betweenWritesText(hasRedis, hasPorts, false)),
+);
 
 /** The lines under "Not seen". Those that matter most come first, since a report shows only a few. */
 function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): string[] {
@@ -89,8 +91,8 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
   addIf(server?.url !== undefined, 'kills: the server was running already');
   addIf((database?.ignore ?? redis?.ignore) !== undefined, 'faults at the statements that the file ignores');
   addIf(
-    actions.length > 0 && database === undefined && portLines.later.length === 0,
-    betweenWritesText(redis !== undefined, cutsPower),
+    actions.length > 0 && database === undefined,
+    betweenWritesText(redis !== undefined, portLines.later.length > 0, cutsPower),
   );
   addIf(hasStatements && actions.length === 0, 'races between two statements: rivals need "actions"');
   addIf(!hasClock && !hasJobs, TIMELESS);
@@ -153,10 +155,10 @@ function limitsOfClock(clock: string, spec: Spec): readonly string[] {
 }
 
 /** Without `database` the harness does not see the program's writes. `--power-loss` sees enough of them to inject kills. */
-function betweenWritesText(hasRedis: boolean, cutsPower: boolean): string {
+function betweenWritesText(hasRedis: boolean, hasPorts: boolean, cutsPower: boolean): string {
   const [unseen, faults] = cutsPower ? ['races', 'rivals'] : ['races and kills', 'rivals and kills'];
   const places = hasRedis ? 'providers and Redis' : 'providers';
-  return `${unseen} between two writes of the program: ${faults} are injected only at its calls to ${places}`;
+  return `${unseen} between two writes of the program: ${faults} are injected only at its calls to ${places}${hasPorts ? ', and at the ports under "allow"' : ''}`;
 }
 
 function uncountedWritesText(hasStatements: boolean, cutsPower: boolean): string {
