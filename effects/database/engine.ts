@@ -30,6 +30,8 @@ export interface Statement {
   fail(): Promise<unknown> | undefined;
   /** In its place, fails the transaction as a conflict with another one does. `isCommit`: that also ends it. */
   readonly conflict?: ((isCommit: boolean) => Promise<unknown>) | undefined;
+  /** It only marks a step of an XA branch. A conflict shows at the statements inside the branch, so the search tries none here. */
+  readonly isXaVerb?: boolean;
 }
 
 /** Watches one connection to a server that has other databases. */

@@ -210,13 +210,13 @@ export function passMysql({ near, far, enter, guard, deal }: Passage): void {
       const isCommit = (status & IN_TRANSACTION) !== 0 && COMMITS.test(text);
       const xaVerb = [...text.matchAll(XA_VERB)].at(-1)?.[1];
       if (xaVerb !== undefined && !/^recover$/i.test(xaVerb)) isInBranch = !/^(commit|rollback)$/i.test(xaVerb);
-      const conflict = isInBranch ? lockTimeout : deadlock;
       return deal({
         text: isCommit ? `commit by ${text}` : text,
         isInTransaction,
         send: (isHeard) => send(message, isHeard, text),
         fail,
-        conflict: xaVerb === undefined ? conflict : undefined,
+        conflict: isInBranch ? lockTimeout : deadlock,
+        isXaVerb: xaVerb !== undefined,
       });
     }
     const first = await exchange(

@@ -87,7 +87,9 @@ async function recordAndSend(passing: Passing, named: Named, event: CallEvent): 
   const isWatched = host.isTrying || event.phase !== undefined;
   if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
   const isRoutine = worker !== undefined && isWorkerRoutine(host, named);
-  const isPoint = !isCommitOfPoll(host, named) && !isRoutine && kind !== 'upkeep';
+  /** A stored failure may name a statement that the search leaves out, such as `XA START`. */
+  const isLeftOut = kind === 'upkeep' && !host.schedule.some(({ at }) => parsePoint(at).place === place);
+  const isPoint = !isCommitOfPoll(host, named) && !isRoutine && !isLeftOut;
 
   if (isPoint) await host.meet({ place, label, isWrite: kind !== 'read', worker, isGone });
   const waits = isDurable(kind, statement.isInTransaction) ? WAITS : (['a slow request'] as const);
@@ -166,7 +168,8 @@ function faultsFor(passing: Passing, named: Named, isOfWorker: boolean): readonl
     ...faultsAt(named.kind, statement.isInTransaction, false).filter(isScheduled),
     ...(isKilledBefore ? (['kill-before'] as const) : []),
   ]);
-  if (statement.conflict === undefined) faults.delete('serialization-failure');
+  const isConflictLeftOut = statement.isXaVerb === true && !isScheduled('serialization-failure');
+  if (statement.conflict === undefined || isConflictLeftOut) faults.delete('serialization-failure');
   /** Many queues lose a job whose receipt they cannot note, and no code of the user can prevent that. A report names this limit. */
   if (isBookkeeping && named.followsPop === true && !removesItem(named))
     for (const fault of ['request-lost', 'error-before'] as const) faults.delete(fault);

@@ -5,7 +5,7 @@ import { usersServer } from '../database/servers.ts';
 import { failedIn, flat, reasonIn, tester } from '../tested.ts';
 import { example, MARIADB, mysql, postgres, served } from './files.ts';
 
-const { tested } = tester();
+const { tested, written } = tester();
 const UNTIL_A_KILL_FAILS = { only: 'kill-after', failFast: true, jobs: 1 };
 
 describe('examples/xa', () => {
@@ -41,6 +41,22 @@ describe('examples/xa', () => {
     const { exitCode, text } = await tested(example('xa/transfer', 'right'), { depth: 2 });
     expect(exitCode, text).toBe(0);
   });
+});
+
+test.each([
+  ['reply-lost', 'xa start ?'],
+  ['serialization-failure', 'xa end ?'],
+  ['serialization-failure', 'xa commit ? one phase'],
+])('a stored failure with %s at "%s" still fails, although no search tries that', async (fault, statement) => {
+  const schedule = written({
+    format: 'composite-finality/effects-failure',
+    version: 1,
+    target: 'branch',
+    breaks: ['EFFECT-ACK.entry'],
+    steps: [{ at: `write/sql(${statement})#1`, fault }],
+  });
+  const { exitCode, text } = await tested({ ...served('branch.mjs', {}), ...mysql() }, { schedule });
+  expect(exitCode, text).toBe(1);
 });
 
 describe('a database that the setup creates', () => {
