@@ -95,11 +95,14 @@ const hasFact = (record: RunRecord, name: string, value: string | number): boole
 const fits = ({ name, value }: Named, asked: string): boolean =>
   String(value) === asked || (name === 'scenarios' && asked.includes(', ') && String(value).startsWith(`${asked}, `));
 
-/** A run that never ended has no facts yet; the plan of a test names the target. A test that names no role is one of a sink. */
+/**
+ * A run that never ended has no facts yet; the plan of a test names the target. A test that names no role is one of a sink, and a plan
+ * that names no level has only clauses of the level MUST.
+ */
 export function factsOf({ header, about }: RunRecord): readonly Named[] {
   const place = { name: 'folder', value: folderOf(header) };
   if (header.kind !== 'conformance') return [...about, place];
-  const planned = Object.entries(header.plan ?? {}).flatMap(([name, value]) =>
+  const planned = Object.entries({ level: 'MUST', ...header.plan }).flatMap(([name, value]) =>
     /^(target|role|level)$/.test(name) ? [{ name, value }] : [],
   );
   const facts = about.length > 0 ? about : planned;

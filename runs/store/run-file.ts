@@ -3,7 +3,7 @@
  * envelope with what is different each time. What is in them is decided in `reports/run`.
  */
 import { closeSync, existsSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { utf8Of } from '../../model/files/encoding.ts';
 import { JsonLines } from '../../model/files/json-lines.ts';
 import { type InputProblem, LIMITS, type Parsed, refused } from '../../model/input.ts';
@@ -35,12 +35,13 @@ export function runFrom(name: string): KeptRun {
 export function runsFrom(names: readonly string[]): readonly KeptRun[] {
   return names
     .flatMap((name) => {
-      if (!isFolder(name)) return [name];
-      const records = readdirSync(name, { recursive: true, encoding: 'utf8' }).filter((file) => RECORD.test(file));
+      /** The usual folder is made by the first run, so it is no wrong path if it is missing. */
+      if (!isFolder(name) && resolve(name) !== resolve(RUNS)) return [name];
+      const files = isFolder(name) ? readdirSync(name, { recursive: true, encoding: 'utf8' }) : [];
+      const records = files.filter((file) => RECORD.test(file));
       if (records.length > 0) return records.toSorted().map((file) => join(name, file));
-      return refuse(name, [
-        { pointer: '', reason: 'no record of a run lies in this folder', remedy: 'run something first' },
-      ]);
+      const remedy = 'run a test first. In a pipeline, see whether its step was skipped, or ran in another folder';
+      return refuse(name, [{ pointer: '', reason: 'no record of a run lies in this folder', remedy }]);
     })
     .map(runFrom);
 }

@@ -102,6 +102,7 @@ fullTest(
     }
     rmSync(join(cwd, '.finality'), { recursive: true });
     expect(gate(['machine-1']).code).toBe(0);
+    expect(gate(['.finality/runs'])).toMatchObject({ code: 65, err: expect.stringContaining('step was skipped') });
     mkdirSync(join(cwd, 'nothing'));
     expect(gate(['nothing']).code).toBe(65);
   },

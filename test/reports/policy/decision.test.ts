@@ -72,6 +72,13 @@ describe('a gate', () => {
     expect(answer(GOOD)).toEqual(['yes', '']);
   });
 
+  test('takes a killed run for the one that it asks for, although its plan names no level', () => {
+    const policy = policyOf([run(GOOD.checks, { role: 'effects', requirements: 'effects/1', level: 'MUST' })]);
+    const header = { ...GOOD.header, plan: { role: 'effects', target: 'stdio:sink' } };
+    const { reasons } = decided(policy, EMPTY_BASELINE, [given({ ...GOOD, header, about: [], end: null })], TODAY);
+    expect(reasons).toMatchObject([{ about: policy.evidence[0].name, why: expect.stringContaining('it was killed') }]);
+  });
+
   test.each([
     ['no run', null, 'missing', 'no run of kind conformance'],
     ['a run of another target', run(GOOD.checks, { target: 'stdio:other' }), 'missing', 'no run of kind'],
