@@ -36,7 +36,7 @@ const MOMENT_MS = 1;
 /** How much longer a provider holds its response after the client has hung up or killed the server. */
 const AFTER_INTERRUPTION_MS = 20;
 
-const opposite = (verb: WritingVerb): WritingVerb => (verb === 'commit' ? 'abort' : 'commit');
+export const opposite = (verb: WritingVerb): WritingVerb => (verb === 'commit' ? 'abort' : 'commit');
 
 /** The payload with its first number raised by one; undefined if it has none. */
 function otherPayload({ session, order, verb }: Step): unknown {
@@ -50,9 +50,11 @@ function otherPayload({ session, order, verb }: Step): unknown {
   });
 }
 
+export const appliesTo = (fault: ServiceFault, step: Step): boolean => CLIENT_ACTS[fault].applies(step);
+
 /** The faults that apply to this request, without those that the user has excluded. */
 export function faultsAt(step: Step): readonly ServiceFault[] {
-  const names = (Object.keys(CLIENT_ACTS) as ServiceFault[]).filter((name) => CLIENT_ACTS[name].applies(step));
+  const names = (Object.keys(CLIENT_ACTS) as ServiceFault[]).filter((name) => appliesTo(name, step));
   return allowed(names, step.session.context.spec, step.order.effect);
 }
 
@@ -124,6 +126,11 @@ async function sendAndInterrupt(
     noteInterrupted();
   }
   await context.until(answer);
+}
+
+/** An abort that comes before the prepare has its response. One that does not succeed is forgotten, so that the flow can still send its own. */
+export async function sendEarlyAbort({ session, order }: Step): Promise<void> {
+  if ((await session.sendOnce(order, 'abort')) !== 'ok') delete order.outcomes.abort;
 }
 
 interface ClientAct {
@@ -213,11 +220,9 @@ const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
     applies({ session: { context }, order, verb, undo }) {
       return undo !== undefined || (verb === 'prepare' && canAbortFirst(order.effect, context.spec));
     },
-    async act({ session, order, verb, undo }) {
-      /** An early abort that does not succeed is forgotten, so that the flow can still send its own. */
-      if (undo !== undefined) await undo();
-      else if ((await session.sendOnce(order, 'abort')) !== 'ok') delete order.outcomes.abort;
-      await session.sendOnce(order, verb);
+    async act(step) {
+      await (step.undo?.() ?? sendEarlyAbort(step));
+      await step.session.sendOnce(step.order, step.verb);
     },
   },
   'hang-up': { applies: always, act: (step) => sendAndInterrupt(step, (hangUp) => hangUp()) },

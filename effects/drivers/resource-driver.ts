@@ -7,8 +7,8 @@
 import { check, mayResolveLater, type Violation } from '../check/check.ts';
 import { retryWindowOf } from '../file/lifetimes.ts';
 import {
-  allowed,
   type Effect,
+  isAskedFor,
   isFirst,
   providersOf,
   routeOf,
@@ -27,6 +27,7 @@ import {
 } from '../history/history.ts';
 import type { Sighting } from '../history/records.ts';
 import type { Call } from '../provider/request.ts';
+import type { Arrival } from '../sandbox/callers.ts';
 import type { ClientOf } from './client.ts';
 import { canAbortFirst, faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
@@ -37,6 +38,7 @@ import type { RunContext } from './run-context.ts';
 import { Session } from './session.ts';
 import { deliverLateCalls, recover } from './settling.ts';
 import { settle } from './short-waits.ts';
+import { StepRivals } from './step-rivals.ts';
 
 const STATE_AFTER: Readonly<Record<WritingVerb, State>> = {
   do: 'stands',
@@ -59,9 +61,8 @@ function flowsOf(resource: Effect): readonly (readonly WritingVerb[])[] {
  */
 function mayBeGivenUp(resource: Effect, spec: Spec): boolean {
   const hasOwnStore = (spec.database ?? spec.redis ?? spec.allow) !== undefined;
-  const isAsked = allowed(['overtaken'], spec, resource).length > 0 || spec.unselected?.includes('overtaken') === true;
   const canAbort = routeOf(resource, 'prepare') !== undefined && canAbortFirst(resource, spec);
-  return canAbort && isAsked && hasOwnStore && spec.services.length === 0;
+  return canAbort && isAskedFor('overtaken', spec, resource) && hasOwnStore && spec.services.length === 0;
 }
 
 interface Flow {
@@ -84,6 +85,7 @@ export class ResourceDriver implements Driver {
   private readonly session: Session;
   private readonly flows: Flow[] = [];
   private readonly snapshots: Snapshot[] = [];
+  private readonly rivals = new StepRivals();
 
   constructor(context: RunContext, clientOf: ClientOf) {
     this.context = context;
@@ -106,6 +108,10 @@ export class ResourceDriver implements Driver {
     const flow = this.flows.at(-1);
     if (named === undefined && flow !== undefined && flow.orders.length > 1) flow.isAmbiguous = true;
     return (named ?? flow?.orders[0])?.name;
+  }
+
+  meet(arrival: Arrival): Promise<void> | undefined {
+    return this.rivals.holdIfDue(arrival);
   }
 
   sight(record: Effect): Promise<Sighting['values']> {
@@ -226,9 +232,12 @@ export class ResourceDriver implements Driver {
     /** Until the worker is through with this step's job, a copy of the request may be sent as a rival to that job. */
     const mayBeCopied = fault === undefined && session.mayRepeat(order, verb);
     races.sendCopy = mayBeCopied ? () => session.sendOnce(order, verb) : undefined;
-    const outcome = await session.sendUntilClear(order, verb);
+    const send = () => session.sendUntilClear(order, verb);
+    const outcome = await (fault === undefined ? this.rivals.during(step, send) : send());
     await session.awaitWorker();
     races.sendCopy = undefined;
+    const hasRivalAborted = verb === 'prepare' && order.outcomes.abort === 'ok';
+    if (hasRivalAborted) return false;
     const needsAbort = outcome === 'refused' && verb === 'commit' && routeOf(order.effect, 'abort') !== undefined;
     if (needsAbort) await session.sendUntilClear(order, 'abort');
     return outcome === 'ok';

@@ -164,7 +164,12 @@ export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): vo
   if (actions.length === 0) return;
   problem(spec.server === undefined, ['actions'], 'Only a server has actions.', 'Write "serve" or "mcp".');
   for (const { name, at } of effects)
-    problem(at === undefined, ['effects', name], 'Beside "actions" an effect needs "at".', 'Move its list to "books".');
+    problem(
+      at === undefined,
+      ['effects', name],
+      'Beside "actions" an effect needs "at".',
+      'Move its list to "books", and write its other routes as actions.',
+    );
   for (const name of keptNamesOf(spec))
     problem(
       BUILT_IN.includes(name),

@@ -127,6 +127,11 @@ export const routeText = ({ method, path }: Pick<Route, 'method' | 'path'>): str
 export const allowed = <Name extends FaultName>(faults: readonly Name[], spec: Spec, effect?: Effect): Name[] =>
   faults.filter((fault) => spec.without?.includes(fault) !== true && effect?.without?.includes(fault) !== true);
 
+/** Whether the file asks the effect to withstand this fault, even if `--only` leaves it out of this search. */
+export const isAskedFor = (fault: FaultName, spec: Spec, effect: Effect): boolean =>
+  effect.without?.includes(fault) !== true &&
+  (spec.without?.includes(fault) !== true || spec.unselected?.includes(fault) === true);
+
 export function routeFrom(verb: Verb, written: string | WrittenRoute | WrittenList): Route {
   const route = typeof written === 'string' ? { call: written } : written;
   const [method = '', path = ''] = route.tool === undefined ? (route.call?.split(' ') ?? []) : [TOOL, route.tool];

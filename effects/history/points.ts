@@ -64,5 +64,9 @@ export const placeOfTransaction = (end: 'write' | 'unlock', database: string, is
 /** Takes an id or a place. */
 export const isAtTransaction = (id: string): boolean => parsePoint(id).place.startsWith('sqlite(');
 
+/** Whether the place is at a database, at Redis, or at a port under `allow`. */
+export const isAtStore = (place: string): boolean =>
+  statementAt(place) !== undefined || exchangeAt(place) !== undefined || isAtTransaction(place);
+
 /** The place of a call to a provider is its effect with its verb. */
 export const isProviderWrite = (place: string): boolean => /^[\w-]+\.(do|prepare|commit|abort|undo)$/.test(place);

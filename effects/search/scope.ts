@@ -6,7 +6,7 @@ import { jobsOf } from '../clock/jobs.ts';
 import { MEETINGS } from '../drivers/concurrent-requests.ts';
 import { lengthText, msOf } from '../file/lengths.ts';
 import { longestHoldOf, retryWindowOf } from '../file/lifetimes.ts';
-import { routeOf, routeText, type Spec } from '../file/spec.ts';
+import { formOf, routeOf, routeText, type Spec } from '../file/spec.ts';
 import { PROGRAM_KINDS } from '../reader/program-kinds.ts';
 import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { effortOf } from './effort.ts';
@@ -94,7 +94,7 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
     actions.length > 0 && database === undefined,
     betweenWritesText(redis !== undefined, portLines.later.length > 0, cutsPower),
   );
-  addIf(hasStatements && actions.length === 0, 'races between two statements: rivals need "actions"');
+  addIf(hasStatements && formOf(spec) === 'script', 'races between two statements: rivals need "actions"');
   addIf(!hasClock && !hasJobs, TIMELESS);
   addIf(
     hasWorker && redis !== undefined,

@@ -1,0 +1,72 @@
+/**
+ * Forces the races of a resource. A client's fault such as `race` sends two requests at once, and only luck says how their statements
+ * interleave. So each statement of a step is also held in turn while that second request runs, which is the fault `rival`. Calls to
+ * providers are left out, since the client's fault holds those itself.
+ */
+import { allowed, isAskedFor } from '../file/spec.ts';
+import { CLIENT } from '../history/events.ts';
+import { isAtStore, withCompanion } from '../history/points.ts';
+import type { Arrival } from '../sandbox/callers.ts';
+import { appliesTo, opposite, type ServiceFault, type Step, sendEarlyAbort } from './client-faults.ts';
+import { COPY } from './concurrent-requests.ts';
+import { holdForRival } from './short-waits.ts';
+
+interface Rival {
+  /** The client's fault that sends the same request. A file that leaves it out gets no such rival either. */
+  readonly fault: ServiceFault;
+  /** It is part of the ids of fault points, which stored schedules contain. */
+  readonly name: string;
+  send(): Promise<unknown>;
+}
+
+function rivalsOf(step: Step): readonly Rival[] {
+  const { session, order, verb, first } = step;
+  const { spec } = session.context;
+  if (allowed(['rival'], spec, order.effect).length === 0) return [];
+  const all: readonly Rival[] = [
+    { fault: 'overlap', name: COPY, send: () => session.sendOnce(order, verb) },
+    { fault: 'race', name: opposite(verb), send: () => session.sendOnce(order, opposite(verb)) },
+    { fault: 'overtaken', name: 'abort', send: () => sendEarlyAbort(step) },
+    { fault: 'overlap-other', name: 'another order', send: () => session.sendOnce(step.another?.() ?? order, first) },
+  ];
+  return all.filter(({ fault }) => appliesTo(fault, step) && isAskedFor(fault, spec, order.effect));
+}
+
+export class StepRivals {
+  /** The step whose request is under way. */
+  private step: Step | undefined;
+  private readonly offeredPlaces = new Set<string>();
+  /** Resolves when the rival has its response. A run has at most one. */
+  private rivalEnded: Promise<unknown> | undefined;
+
+  /** Offers rivals while `send` sends the step's request, and then waits for the one that was sent. */
+  async during<T>(step: Step, send: () => Promise<T>): Promise<T> {
+    this.step = step;
+    this.offeredPlaces.clear();
+    const outcome = await send().finally(() => {
+      this.step = undefined;
+    });
+    if (this.rivalEnded !== undefined) await step.session.context.until(this.rivalEnded);
+    return outcome;
+  }
+
+  /** Called before each call of the program. If a rival is due there, the call is held until the promise resolves. */
+  holdIfDue({ place, label, worker }: Arrival): Promise<void> | undefined {
+    const { step } = this;
+    if (step === undefined || this.rivalEnded !== undefined || worker !== undefined || !isAtStore(place))
+      return undefined;
+    const { faults } = step.session.context;
+    /** A call that comes again after a fault is a retry. It gets no points, since its first try has had the same rivals. */
+    if (faults.injectedCount > 0 && this.offeredPlaces.has(place)) return undefined;
+    this.offeredPlaces.add(place);
+    const due = rivalsOf(step).find(({ name }) => faults.offer(withCompanion(place, name), ['rival']) !== undefined);
+    return due && this.run(due, step, label);
+  }
+
+  private async run(rival: Rival, { session: { context }, order }: Step, heldLabel: string): Promise<void> {
+    context.log.noteInjection('rival', `it sends ${rival.name} while it holds ${heldLabel}`);
+    this.rivalEnded = rival.send().catch(() => {});
+    const isOver = await holdForRival(context, this.rivalEnded, order.effect.name);
+    if (!isOver) context.log.note(CLIENT, `lets ${heldLabel} go on, since the second request waits`);
+  }
+}
