@@ -261,7 +261,11 @@ export const requestsFor = (order: string | null, events: readonly Event[]): rea
 
 /** For how many orders the client has sent requests. */
 export const orderCountIn = (events: readonly Event[]): number =>
-  new Set(callsIn(events).flatMap(({ from, subject }) => (from === CLIENT ? subject : []))).size;
+  new Set(
+    callsIn(events)
+      .filter(({ from }) => from === CLIENT)
+      .map(({ subject }) => subject),
+  ).size;
 
 /** A provider has stored a 500 under an idempotency key. Every retry gets that error again, so no program can learn the outcome. */
 export const hasStoredError = (events: readonly Event[]): boolean =>

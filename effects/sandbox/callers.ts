@@ -31,7 +31,7 @@ const afterColon = (column = ''): number => Number.parseInt(column.slice(column.
 /** Whether one of the processes has the TCP connection from the first port to the second. All must be in one network. */
 export function hasConnection(pids: readonly number[], fromPort: number, toPort: number): boolean {
   const openFiles = new Set(pids.flatMap(openFilesOf));
-  return socketsSeenBy(pids[0]).some((columns) => {
+  return isAnySocketSeenBy(pids[0], (columns) => {
     const hasPorts = afterColon(columns[LOCAL_ADDRESS]) === fromPort && afterColon(columns[REMOTE_ADDRESS]) === toPort;
     return hasPorts && openFiles.has(`socket:[${columns[INODE]}]`);
   });
@@ -39,11 +39,12 @@ export function hasConnection(pids: readonly number[], fromPort: number, toPort:
 
 /** Whether a connection to this port waits to be accepted, or has bytes that nobody has read. `pid` is any process in its network. */
 export const hasUnreadRequest = (pid: number, port: number): boolean =>
-  socketsSeenBy(pid).some((columns) => afterColon(columns[LOCAL_ADDRESS]) === port && afterColon(columns[QUEUES]) > 0);
+  isAnySocketSeenBy(pid, (columns) => afterColon(columns[LOCAL_ADDRESS]) === port && afterColon(columns[QUEUES]) > 0);
 
-function socketsSeenBy(pid: number | undefined): readonly (readonly string[])[] {
-  const lines = ['tcp', 'tcp6'].flatMap((table) => procFile(`${pid}/net/${table}`).split('\n'));
-  return lines.map((line) => line.trim().split(/ +/));
+/** The kernel takes milliseconds to list a table, so that of IPv6 is read only if the other has no such socket. */
+function isAnySocketSeenBy(pid: number | undefined, isWanted: (columns: readonly string[]) => boolean): boolean {
+  const linesOf = (table: string) => procFile(`${pid}/net/${table}`).split('\n');
+  return ['tcp', 'tcp6'].some((table) => linesOf(table).some((line) => isWanted(line.trim().split(/ +/))));
 }
 
 function openFilesOf(pid: number): readonly string[] {

@@ -6,10 +6,11 @@
  * `reuse.ts`, each of which may run it again, and ends at a `Job`.
  */
 import { mkdtempSync, realpathSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { FaultSchedule } from '../../harness/search/faults.ts';
 import { killStrays } from '../../io/launch/process.ts';
+import { Slots } from '../../kit/slots.ts';
 import { Followers } from '../clock/followers.ts';
 import { RESTLESS } from '../clock/scheduler.ts';
 import { SharedClock } from '../clock/shared-clock.ts';
@@ -59,6 +60,8 @@ export class EffectsPlayer {
   private readonly dismissJanitor = startJanitor(this.folder);
   private readonly sites: Site[] = [];
   private readonly idleJobs: Job[] = [];
+  /** One for each run that is under way. */
+  private readonly slots = new Slots(Infinity);
   /** The jobs that were set up during the run without faults, and have not been used yet. */
   private spareJobs: Promise<Job>[] | undefined;
   /** Each job has a database server of its own, unless the file names one for all. */
@@ -148,7 +151,19 @@ export class EffectsPlayer {
     return this.knownWhyRealTime ?? this.clocks.find(({ whyNot }) => whyNot !== undefined)?.whyNot;
   }
 
+  /** Under the clock a run never waits, so more jobs than processors would only start more servers. */
+  private get usefulJobs(): number {
+    return this.whyRealTime() === undefined ? availableParallelism() : Infinity;
+  }
+
   private async playOnJob(part: Part, needsNewProcess: boolean): Promise<Run | undefined> {
+    const { slots } = this;
+    slots.limit = this.usefulJobs;
+    if (!slots.tryTake()) await slots.wait();
+    return this.playOnFreeJob(part, needsNewProcess).finally(() => slots.free());
+  }
+
+  private async playOnFreeJob(part: Part, needsNewProcess: boolean): Promise<Run | undefined> {
     if (this.options.signal?.aborted === true) return undefined;
     const job = this.idleJobs.pop() ?? (await (this.spareJobs?.shift() ?? this.newJob()));
     this.spareJobs ??= this.startSpareJobs();
@@ -169,7 +184,7 @@ export class EffectsPlayer {
   /** The run without faults mostly waits, so the sites and database servers of a search's other jobs are started meanwhile. */
   private startSpareJobs(): Promise<Job>[] {
     const { jobs = 1, mayReuse: isSearch = false } = this.options;
-    const count = isSearch ? jobs - this.sites.length : 0;
+    const count = isSearch ? Math.min(jobs, this.usefulJobs) - this.sites.length : 0;
     const spare = Array.from({ length: count }, () => this.newJob({ startsDatabase: true }));
     /** This only prevents an unhandled rejection. The schedule that gets the job reports its error. */
     void Promise.allSettled(spare);
