@@ -16,7 +16,7 @@ import { type Grain, lengthText } from '../file/lengths.ts';
 import { CLIENT, callsIn, changesIn, isFault, PROGRAM } from '../history/events.ts';
 import { gapBefore } from '../history/gaps.ts';
 import { firstJobCallIn, hasFaultAtWorker } from '../history/jobs.ts';
-import { type Observer, readMidway, violationsAt } from './readings.ts';
+import { type Observer, readMidway, violationsAt, violationsWithoutRecords } from './readings.ts';
 import { RecordWatch } from './record-watch.ts';
 import type { RunContext } from './run-context.ts';
 import { deliverLateCalls } from './settling.ts';
@@ -197,7 +197,7 @@ export class BackgroundWork {
     const { context, observer } = this;
     if (observer.isKeepingBack()) return false;
     const reading = await readMidway(context, observer);
-    if (reading instanceof CouldNotRun) return true;
+    if (reading instanceof CouldNotRun) return !violationsWithoutRecords(context, observer).some(isFinal);
     observer.keep({ ...reading, moment: 'before-clock' });
     /** Without a worker, `pending` promises nothing after a fault. Until then it does, since nothing else can stop the work. */
     const countsPendingAsDone = context.spec.worker === undefined && context.faults.injectedCount === 0;

@@ -64,3 +64,9 @@ export function violationsAt(
   const { violations, consequences } = check(context.spec, history);
   return [...violations, ...consequences];
 }
+
+/** What the responses and the providers show by themselves, for a moment at which the records cannot be read. */
+export function violationsWithoutRecords(context: RunParts, observer: Observer): readonly Violation[] {
+  const empty: Snapshot = { moment: 'end', eventCount: context.events.length, records: [], invariants: [] };
+  return violationsAt(empty, context, observer);
+}
