@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { EffectsFile } from '../../runs/roles.ts';
-import { sampleOf } from '../search.ts';
+import { sampleOf, searchRows } from '../search.ts';
 import {
   gatewayAsActions,
   gatewayAsResource,
@@ -146,7 +146,7 @@ describe('a harmless poller changes nothing', () => {
     expectSameVerdict(program, withPoller(program.file, 'in-transaction')),
   );
 
-  for (const program of sampled(WITH_DATABASE))
+  for (const program of searchRows(WITH_DATABASE))
     test(`${program.name}, without one`, () => expectSameVerdict(program, withPoller(program.file, 'autocommit')));
 });
 

@@ -19,7 +19,8 @@ test.each([
   ['11', /Cause approve-both .* 2 booking for order-1a \(confirmed, confirmed\)/],
   ['12', /Cause .* from 1 \(paid\) to 0 \(free\) during created/],
   ['13', /mail-ann took effect twice .* Cause .*POST \/mail was sent again/],
-  ['14', /Cause .*POST \/mail.* after refund ran "INSERT INTO mails .* webhook refund.done ran "INSERT INTO mails/],
+  /** The program's timer may fire before, during or after the webhook. Each order has its own wording, and all must name both inserts. */
+  ['14', /Cause .*POST \/mail.* refund .*ran "INSERT INTO mails .* webhook refund.done .*ran "INSERT INTO mails/],
   ['15', /Cause transact#1 answered 200; then the program was killed/],
   ['16', /Cause paid#2, a repeat of paid#1, .* from 1 to 2 during paid#2/],
   ['17', /^(?!.*> \d+ checkout).* Cause .*refund#1 sent POST \/refunds \(it was accepted, and will fail\)/],
