@@ -8,7 +8,6 @@ import { replayerOf } from './replay.ts';
 
 const { replay, expectCaught, expectFound, expectTwinHolds } = replayerOf(QUEUE_JOBS);
 
-/** docs/explanation/figures.md quotes this measurement. */
 const REPLAYS = 20;
 /** A replay mostly waits, and should hold on a busy machine. */
 const REPLAYS_AT_ONCE = 5;
