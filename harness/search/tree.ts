@@ -100,12 +100,19 @@ export function prunedChildren(level: readonly Node[], root: Played): readonly F
   });
 }
 
+/** The id of a point begins with a resource and a verb, as in `stock.commit/`. */
+const SCOPE_OF_RESOURCE = /^[\w-]+\.[\w-]+\//;
+
+/** These come last. The client of a resource also sends the same request without a race, and that failure has the plainer report. */
+const isRivalOfResource = ({ fault, at }: Injection): boolean => fault === 'rival' && SCOPE_OF_RESOURCE.test(at);
+
 /** Calls that only a fault leads to come first, then the faults in the order of the vocabulary. */
 export function likeliestFirst(schedules: readonly FaultSchedule[], root: Played): readonly FaultSchedule[] {
   const usual = new Set(root.points.map(({ call }) => call));
   const rank = (schedule: FaultSchedule): number => {
     const last = schedule.at(-1);
     if (last === undefined) return 0;
+    if (isRivalOfResource(last)) return 2 * FAULT_NAMES.length;
     const isUsual = usual.has(last.at.slice(0, last.at.lastIndexOf('#')));
     return (isUsual ? FAULT_NAMES.length : 0) + FAULT_NAMES.indexOf(last.fault);
   };
@@ -128,6 +135,7 @@ const LEADING: readonly FaultName[] = [
 ];
 /** A leading fault has so many turns for one of another fault. */
 const LEAD = 3;
+const LAST_ROUND = Number.MAX_SAFE_INTEGER;
 
 /** The order of play for single faults. Kinds and actions take turns, so that none with hundreds of points keeps the others waiting. */
 export function inTurns(schedules: readonly FaultSchedule[]): readonly FaultSchedule[] {
@@ -140,7 +148,8 @@ export function inTurns(schedules: readonly FaultSchedule[]): readonly FaultSche
       const turn = (turns.get(queue) ?? 0) + 1;
       turns.set(queue, turn);
       /** It finds a race by luck. A search that ends at its first failure should end at the rival that forces it. */
-      if (first.fault === 'together') return { schedule, round: Number.MAX_SAFE_INTEGER, rank: 0 };
+      if (first.fault === 'together') return { schedule, round: LAST_ROUND, rank: 0 };
+      if (isRivalOfResource(first)) return { schedule, round: LAST_ROUND, rank: 0 };
       const rank = LEADING.indexOf(first.fault);
       return rank < 0 ? { schedule, round: turn * LEAD - 1, rank: LEADING.length } : { schedule, round: turn, rank };
     })

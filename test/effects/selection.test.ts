@@ -73,3 +73,9 @@ test.each([
   const nodes = schedules.map((faults) => ({ run, schedule: faults.map((fault) => ({ at: 'pay#1', fault })) }));
   expect(steadiestFirst(nodes)[0]?.schedule[0]?.fault).toBe(shown);
 });
+
+test('the rivals of a resource are run after the faults of its client', () => {
+  const rival = { at: 'stock.commit/sql(commit) and abort#1', fault: 'rival' } as const;
+  const opposite = { at: 'stock.commit/commit#1', fault: 'opposite' } as const;
+  expect(inTurns([[rival], [opposite]]).flat()).toEqual([opposite, rival]);
+});
