@@ -39,7 +39,8 @@ export async function playAtBaseGaps(part: Part, spec: Spec, play: Play): Promis
 async function withRefusalOvercome(refused: Run, part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const { firstRefused: name } = refused;
   const { gaps = {} } = part;
-  if (!doesNotWork(refused) || name === undefined || gapBefore(name, gaps) !== 0) return refused;
+  const mayGapHelp = doesNotWork(refused) && refused.isRefusedAtOnce !== true;
+  if (!mayGapHelp || name === undefined || gapBefore(name, gaps) !== 0) return refused;
   for (const gap of gapsToTry(name, spec)) {
     const later = { ...part, gaps: { ...gaps, [name]: gap } };
     const run = await play(later);

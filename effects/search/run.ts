@@ -90,6 +90,8 @@ export const runSchema = playedSchema.extend({
   /** Only of a run with an empty schedule: its actions in the order in which they were sent, and the first request that failed. */
   sentActions: z.array(z.string()).optional(),
   firstRefused: z.string().optional(),
+  /** That was its very first request, before which no gap lies. */
+  isRefusedAtOnce: z.boolean().optional(),
   /** The invariants that were false until the worker's first poll, for longer than the repair time. */
   invariantsAwaitingPoll: z.array(z.string()).optional(),
   /** The program did not respond, or end, while its job was held. */

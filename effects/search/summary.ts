@@ -111,10 +111,15 @@ function maySkipMatter({ scheduler: { firstSkipAt }, events }: RunContext, viola
 }
 
 /** What the search of the gaps needs to know. */
-function requestsOf({ operations }: History): Pick<Run, 'sentActions' | 'firstRefused'> {
+function requestsOf({ operations }: History): Pick<Run, 'sentActions' | 'firstRefused' | 'isRefusedAtOnce'> {
   const sent = inOrderOfBeginning(operations);
   const refused = sent.find((operation) => !hasSucceeded(operation) && operation.isPending !== true);
-  return { sentActions: sent.map(({ name }) => name), firstRefused: refused?.name };
+  const isRefusedAtOnce = refused !== undefined && refused === sent[0];
+  return {
+    sentActions: sent.map(({ name }) => name),
+    firstRefused: refused?.name,
+    ...(isRefusedAtOnce && { isRefusedAtOnce }),
+  };
 }
 
 /** The fault points of the run. One has no faults if its call is a poll, or if the driver has `spared` it as the program's upkeep. */

@@ -1,9 +1,10 @@
 /** Files as a user first writes them get their verdict, or are told which member they lack. With that member they get it. */
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { inCorpus } from '../corpus.ts';
 import { CHARGE, failedIn, flat, HEAD, only, PROGRAMS, reasonIn, script, tester } from './tested.ts';
 
-const { tested } = tester();
+const { tested, written } = tester();
 
 const served = (program: string, serve: object = {}) => ({
   ...HEAD,
@@ -116,6 +117,22 @@ it.each([
     effects: { pay: { do: 'POST /pay', list: 'GET /' } },
   });
   expect(reasonIn(result, 'EFFECT-WORKS')).toBe(reason);
+});
+
+it('a server that refuses everything is not asked at each gap, and its list is not waited for', async () => {
+  const log = written('', 'methods.txt');
+  const answer = `fs.appendFileSync('${log}', ask.method + ' '), out.writeHead(401).end()`;
+  const { exitCode, text } = await tested({
+    ...HEAD,
+    serve: { run: `node -e "http.createServer((ask, out) => (${answer})).listen({port})"` },
+    effects: { pay: { do: 'POST /pay', list: 'GET /' } },
+  });
+  const methods = readFileSync(log, 'utf8').split(' ');
+  const countOf = (method: string) => methods.filter((each) => each === method).length;
+  expect(exitCode, text).toBeGreaterThan(0);
+  /** It is run once under the clock, and once in real time. A wait would read the list whenever its time has doubled. */
+  expect(countOf('POST')).toBe(2);
+  expect(countOf('GET')).toBeLessThan(12);
 });
 
 it('a request that names an object which the provider lacks is told to make it in a step', async () => {
