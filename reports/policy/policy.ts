@@ -102,10 +102,11 @@ const fits = ({ name, value }: Named, asked: string): boolean =>
 export function factsOf({ header, about }: RunRecord): readonly Named[] {
   const place = { name: 'folder', value: folderOf(header) };
   if (header.kind !== 'conformance') return [...about, place];
-  const planned = Object.entries({ level: 'MUST', ...header.plan }).flatMap(([name, value]) =>
+  const planned = Object.entries(header.plan ?? {}).flatMap(([name, value]) =>
     /^(target|role|level)$/.test(name) ? [{ name, value }] : [],
   );
-  const facts = about.length > 0 ? about : planned;
+  const level = planned.some(({ name }) => name === 'level') ? [] : [{ name: 'level', value: 'MUST' }];
+  const facts = about.length > 0 ? about : [...planned, ...level];
   return [...facts, ...(facts.some(isRole) ? [] : [{ name: 'role', value: 'sink' }]), place];
 }
 

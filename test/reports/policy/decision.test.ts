@@ -76,7 +76,7 @@ describe('a gate', () => {
     const policy = policyOf([run(GOOD.checks, { role: 'effects', requirements: 'effects/1', level: 'MUST' })]);
     const header = { ...GOOD.header, plan: { role: 'effects', target: 'stdio:sink' } };
     const { reasons } = decided(policy, EMPTY_BASELINE, [given({ ...GOOD, header, about: [], end: null })], TODAY);
-    expect(reasons).toMatchObject([{ about: policy.evidence[0].name, why: expect.stringContaining('it was killed') }]);
+    expect(reasons).toMatchObject([{ about: policy.evidence[0]?.name, why: expect.stringContaining('it was killed') }]);
   });
 
   test.each([
