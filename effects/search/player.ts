@@ -151,7 +151,7 @@ export class EffectsPlayer {
     return this.knownWhyRealTime ?? this.clocks.find(({ whyNot }) => whyNot !== undefined)?.whyNot;
   }
 
-  /** Under the clock a run never waits, so more jobs than processors would only start more servers. */
+  /** Under the clock a run seldom waits, so more jobs than processors would only start more servers. */
   private get usefulJobs(): number {
     return this.whyRealTime() === undefined ? availableParallelism() : Infinity;
   }
