@@ -51,7 +51,7 @@ export function testCommand(): Command {
       'a kill also loses what was not synced in the data folder (Linux; docs/guides/power-loss.md)',
     )
     .option('--timeout <s>', 'end after so many seconds; cases that are not done by then count as not judged')
-    .option('--jobs <n>', 'cases that run at the same time, if the target can be started several times', DEFAULTS.jobs)
+    .option('--jobs <n>', 'the most cases that run at once, if the target can be started several times', DEFAULTS.jobs)
     .option(
       '--call-timeout <ms>',
       'how long to wait for an answer, in real time; ten times its callTimeoutMs if that is longer',

@@ -14,7 +14,6 @@ import { preciseTime } from '../../io/clock.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
 import { retryWindowOf } from '../file/lifetimes.ts';
-import { CLIENT, callsIn, PROGRAM } from '../history/events.ts';
 import { statementAt } from '../history/points.ts';
 import type { Arrival } from '../sandbox/callers.ts';
 import { together } from './client-faults.ts';
@@ -24,12 +23,9 @@ import { type ConcurrentRequest, isSentByClient } from './concurrent-requests.ts
 import { WEBHOOK } from './deliveries.ts';
 import { MeetingPoints } from './meeting-points.ts';
 import { isPossible, logInAgain } from './queries.ts';
+import { RivalHold } from './rival-hold.ts';
 import type { RunContext } from './run-context.ts';
 import type { Session } from './session.ts';
-import { holdForRival } from './short-waits.ts';
-
-const IDLE_RIVAL =
-  'a rival could not begin, as if the program had one worker, one connection or a lock in memory, so races between two of its processes are not seen';
 
 export class Meeting {
   readonly points: MeetingPoints;
@@ -42,8 +38,7 @@ export class Meeting {
   /** The concurrent request, if it could be prepared. For a copy, it is the tested attempt itself. */
   private second: Attempt | undefined;
   private readonly offeredPlaces = new Set<string>();
-  /** The rival made no call while the first request was held. */
-  private wasRivalIdle = false;
+  private readonly hold = new RivalHold();
 
   constructor(session: Session, clients: ClientPool, tested: Attempt) {
     this.context = session.context;
@@ -64,7 +59,7 @@ export class Meeting {
     const neverSent = met !== undefined && !this.wasSent(planned);
     return [
       ...(neverSent ? [`${met.name} was never sent: a step or an action before it was refused`] : []),
-      ...(this.wasRivalIdle ? [IDLE_RIVAL] : []),
+      ...this.hold.warnings,
     ];
   }
 
@@ -208,15 +203,10 @@ export class Meeting {
     if (sent === undefined) return;
     const ended = sent.catch(() => {});
     this.rivalEnded = ended;
-    const firstEvent = context.events.length;
-    const isOver = await holdForRival(context, ended, this.second?.effect.name ?? WEBHOOK);
+    const isOver = await this.hold.until(context, ended, this.second?.effect.name ?? WEBHOOK, heldLabel);
     /** The rival may have queued a job of its own. */
     if (isOver && worker !== undefined) await context.races.letOtherConsumersGoOn();
     clients.acting = isOver ? [clients.first] : clients.customers;
-    /** With a database, a rival that neither ends nor sends a statement was kept waiting inside the program. */
-    const hasCalled = callsIn(context.events.slice(firstEvent)).some(({ from }) => from === PROGRAM);
-    this.wasRivalIdle = !isOver && !hasCalled && context.database !== undefined;
-    if (!isOver) context.log.note(CLIENT, `lets ${heldLabel} go on, since the second request waits`);
   }
 
   /**

@@ -138,7 +138,8 @@ export class ResourceDriver implements Driver {
       clientFault === 'overlap' || clientFault === 'race' ? clientFault : '',
     );
     const outcomes = this.flows.map(({ orders }) => orders[0]?.outcomes);
-    return { ...this.recorded(), ending: JSON.stringify([context.incarnation, races, outcomes]) };
+    const ending = JSON.stringify([context.incarnation, races, outcomes]);
+    return { ...this.recorded(), ending, warnings: this.rivals.warnings };
   }
 
   private newOrder(resource: Effect, flow: Flow): ClientOrder {

@@ -4,12 +4,11 @@
  * providers are left out, since the client's fault holds those itself.
  */
 import { allowed, isAskedFor } from '../file/spec.ts';
-import { CLIENT } from '../history/events.ts';
 import { isAtStore, withCompanion } from '../history/points.ts';
 import type { Arrival } from '../sandbox/callers.ts';
 import { appliesTo, opposite, type ServiceFault, type Step, sendEarlyAbort } from './client-faults.ts';
 import { COPY } from './concurrent-requests.ts';
-import { holdForRival } from './short-waits.ts';
+import { RivalHold } from './rival-hold.ts';
 
 interface Rival {
   /** The client's fault that sends the same request. A file that leaves it out gets no such rival either. */
@@ -38,6 +37,11 @@ export class StepRivals {
   private readonly offeredPlaces = new Set<string>();
   /** Resolves when the rival has its response. A run has at most one. */
   private rivalEnded: Promise<unknown> | undefined;
+  private readonly hold = new RivalHold();
+
+  get warnings(): readonly string[] {
+    return this.hold.warnings;
+  }
 
   /** Offers rivals while `send` sends the step's request, and then waits for the one that was sent. */
   async during<T>(step: Step, send: () => Promise<T>): Promise<T> {
@@ -66,7 +70,6 @@ export class StepRivals {
   private async run(rival: Rival, { session: { context }, order }: Step, heldLabel: string): Promise<void> {
     context.log.noteInjection('rival', `it sends ${rival.name} while it holds ${heldLabel}`);
     this.rivalEnded = rival.send().catch(() => {});
-    const isOver = await holdForRival(context, this.rivalEnded, order.effect.name);
-    if (!isOver) context.log.note(CLIENT, `lets ${heldLabel} go on, since the second request waits`);
+    await this.hold.until(context, this.rivalEnded, order.effect.name, heldLabel);
   }
 }

@@ -31,6 +31,9 @@ export function parsePoint(id: string): FaultPoint {
   return { scope, place: call.slice(scopePrefix.length, call.length - companionSuffix.length), companion };
 }
 
+/** Only the scope of a resource has a dot, before its verb. */
+export const isOfResource = (id: string): boolean => parsePoint(id).scope.includes('.');
+
 export const inScope = (scope: string, place: string): string => (scope === '' ? place : `${scope}/${place}`);
 
 export const withCompanion = (place: string, companion: string): string => `${place} and ${companion}`;

@@ -4,13 +4,14 @@
  */
 
 import type { DriverOptions } from '../../harness/search/driver.ts';
-import { scheduleText } from '../../harness/search/faults.ts';
+import { type Injection, scheduleText } from '../../harness/search/faults.ts';
 import type { Node } from '../../harness/search/tree.ts';
 import { searchTree, type TreeOptions } from '../../harness/search/tree-search.ts';
 import { preciseTime } from '../../io/clock.ts';
 import { type Supervisor, supervisorProgram } from '../../io/power/supervisor-program.ts';
 import type { Journal } from '../../sims/run/journal.ts';
 import type { Spec } from '../file/spec.ts';
+import { isOfResource } from '../history/points.ts';
 import { withoutConsequences } from './failed-case.ts';
 import type { Stop } from './levels.ts';
 import type { EffectsPlan } from './plan.ts';
@@ -47,6 +48,9 @@ const HANGS: TreeOptions<Run>['doubt'] = {
     ),
 };
 
+/** The client of a resource also sends a rival's request without a race, and that failure has the plainer report. */
+export const comesLast = ({ fault, at }: Injection): boolean => fault === 'rival' && isOfResource(at);
+
 /** What the tree search needs to know, both to run a plan and to merge its shards. */
 function treeOptionsOf(plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> {
   const { only, ...rest } = plan;
@@ -55,6 +59,7 @@ function treeOptionsOf(plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> {
     runSchema,
     doubt: HANGS,
     prunedSingles,
+    comesLast,
     telling: withoutConsequences,
     ...(only === null ? {} : { only: only.map(({ steps }) => steps) }),
   };

@@ -6,6 +6,7 @@ import { pooled } from './pooled.ts';
 import type { Schedule } from './saved.ts';
 import { shrunkSchedule } from './shrink.ts';
 import {
+  type ComesLast,
   childrenOf,
   inTurns,
   isReached,
@@ -35,6 +36,7 @@ export interface TreeOptions<Run extends Played> extends TreePlan, DriverOptions
   play(schedule: FaultSchedule, root: Run | undefined, isRepeat: boolean): Promise<Run | undefined>;
   /** The single faults that pruning keeps; by default all. */
   readonly prunedSingles?: (schedules: readonly FaultSchedule[], root: Run) => readonly FaultSchedule[];
+  readonly comesLast?: ComesLast;
   /** Reads a run back from the journal. */
   readonly runSchema: z.ZodType<Run>;
   /** A failure that may be the machine's fault counts only if a second play fails too. Otherwise it is `withdrawn`. */
@@ -125,7 +127,7 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
   }
 
   private async grow(root: Run): Promise<void> {
-    const { depth, isPruned, samples, seed, only, prunedSingles } = this.options;
+    const { depth, isPruned, samples, seed, only, prunedSingles, comesLast } = this.options;
     if (only !== undefined) {
       const given = only.filter((schedule) => schedule.length > 0);
       if (given.length > 0) await this.playLevel(Math.max(...given.map(({ length }) => length)), given.length, given);
@@ -136,11 +138,12 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
       const parents = this.levels.at(-1)?.nodes ?? [];
       const all = parents.flatMap(childrenOf);
       if (faults > 2) planned = sampledChildren(planned, parents, samples, seed);
-      else if (!isPruned) planned = likeliestFirst(all, root);
+      else if (!isPruned) planned = likeliestFirst(all, root, comesLast);
       else
         planned = likeliestFirst(
           faults === 2 ? prunedChildren(parents, root) : (prunedSingles?.(all, root) ?? all),
           root,
+          comesLast,
         );
       await this.playLevel(faults, all.length, planned.filter(this.isMine));
     }
@@ -153,9 +156,9 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
   };
 
   private async playLevel(faults: number, possible: number, planned: readonly FaultSchedule[]): Promise<void> {
-    const { isEnough, played } = this.options;
+    const { isEnough, played, comesLast } = this.options;
     let done = 0;
-    const nodes = await this.driver.each(inTurns(planned), async (schedule) => {
+    const nodes = await this.driver.each(inTurns(planned, comesLast), async (schedule) => {
       if (faults > 0 && isEnough?.() === true) return undefined;
       let node = await this.node(schedule, 0);
       /** Calls that race may come in another order, so a fault that was missed gets a second chance. */

@@ -100,19 +100,20 @@ export function prunedChildren(level: readonly Node[], root: Played): readonly F
   });
 }
 
-/** The id of a point begins with a resource and a verb, as in `stock.commit/`. */
-const SCOPE_OF_RESOURCE = /^[\w-]+\.[\w-]+\//;
-
-/** These come last. The client of a resource also sends the same request without a race, and that failure has the plainer report. */
-const isRivalOfResource = ({ fault, at }: Injection): boolean => fault === 'rival' && SCOPE_OF_RESOURCE.test(at);
+/** Whether a fault is played and reported after all others. */
+export type ComesLast = (injection: Injection) => boolean;
 
 /** Calls that only a fault leads to come first, then the faults in the order of the vocabulary. */
-export function likeliestFirst(schedules: readonly FaultSchedule[], root: Played): readonly FaultSchedule[] {
+export function likeliestFirst(
+  schedules: readonly FaultSchedule[],
+  root: Played,
+  comesLast?: ComesLast,
+): readonly FaultSchedule[] {
   const usual = new Set(root.points.map(({ call }) => call));
   const rank = (schedule: FaultSchedule): number => {
     const last = schedule.at(-1);
     if (last === undefined) return 0;
-    if (isRivalOfResource(last)) return 2 * FAULT_NAMES.length;
+    if (comesLast?.(last)) return 2 * FAULT_NAMES.length;
     const isUsual = usual.has(last.at.slice(0, last.at.lastIndexOf('#')));
     return (isUsual ? FAULT_NAMES.length : 0) + FAULT_NAMES.indexOf(last.fault);
   };
@@ -138,7 +139,7 @@ const LEAD = 3;
 const LAST_ROUND = Number.MAX_SAFE_INTEGER;
 
 /** The order of play for single faults. Kinds and actions take turns, so that none with hundreds of points keeps the others waiting. */
-export function inTurns(schedules: readonly FaultSchedule[]): readonly FaultSchedule[] {
+export function inTurns(schedules: readonly FaultSchedule[], comesLast?: ComesLast): readonly FaultSchedule[] {
   const turns = new Map<string, number>();
   return schedules
     .map((schedule) => {
@@ -149,7 +150,7 @@ export function inTurns(schedules: readonly FaultSchedule[]): readonly FaultSche
       turns.set(queue, turn);
       /** It finds a race by luck. A search that ends at its first failure should end at the rival that forces it. */
       if (first.fault === 'together') return { schedule, round: LAST_ROUND, rank: 0 };
-      if (isRivalOfResource(first)) return { schedule, round: LAST_ROUND, rank: 0 };
+      if (comesLast?.(first)) return { schedule, round: LAST_ROUND, rank: 0 };
       const rank = LEADING.indexOf(first.fault);
       return rank < 0 ? { schedule, round: turn * LEAD - 1, rank: LEADING.length } : { schedule, round: turn, rank };
     })

@@ -3,7 +3,7 @@ import { execSync } from 'node:child_process';
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { secondsLeft } from '../../effects/search/search.ts';
+import { comesLast, secondsLeft } from '../../effects/search/search.ts';
 import { inTurns, steadiestFirst } from '../../harness/search/tree.ts';
 import { script, tester } from './tested.ts';
 
@@ -77,5 +77,5 @@ test.each([
 test('the rivals of a resource are run after the faults of its client', () => {
   const rival = { at: 'stock.commit/sql(commit) and abort#1', fault: 'rival' } as const;
   const opposite = { at: 'stock.commit/commit#1', fault: 'opposite' } as const;
-  expect(inTurns([[rival], [opposite]]).flat()).toEqual([opposite, rival]);
+  expect(inTurns([[rival], [opposite]], comesLast).flat()).toEqual([opposite, rival]);
 });

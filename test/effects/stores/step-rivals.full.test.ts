@@ -1,7 +1,7 @@
 /** The races of a resource's requests, forced at the statements of its database. */
 import { expect, test } from 'vitest';
 import { parsePoint } from '../../../effects/history/points.ts';
-import { failedIn, tester } from '../tested.ts';
+import { failedIn, flat, tester } from '../tested.ts';
 import { BASE } from './files.ts';
 
 const { tested } = tester();
@@ -44,4 +44,10 @@ test('a participant that takes a lock passes all rivals', async () => {
   const { exitCode, result, text } = await tested(participant('locked'), { only: 'rival', jobs: 1 });
   expect([exitCode, result.oddities], text).toEqual([0, []]);
   expect(result.search?.levels[1]?.ran).toBeGreaterThan(20);
+});
+
+test('a participant with one connection is told that its rivals could not begin', async () => {
+  const file = { ...participant('', ['overlap', 'race', 'overlap-other']), env: { POOL: '1' } };
+  const { exitCode, text } = await tested(file, { only: 'rival', jobs: 1 });
+  expect([exitCode, flat(text)], text).toEqual([0, expect.stringContaining('a rival could not begin')]);
 });

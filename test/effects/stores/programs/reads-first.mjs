@@ -6,7 +6,8 @@ import { createServer } from 'node:http';
 import pg from 'pg';
 import { ignore, STYLE } from './serve.mjs';
 
-const pool = new pg.Pool({ connectionString: process.env.STORE_URL }).on('error', ignore);
+const { STORE_URL, POOL = '10' } = process.env;
+const pool = new pg.Pool({ connectionString: STORE_URL, max: Number(POOL) }).on('error', ignore);
 const REFUSED = [409, {}];
 const DONE = [200, {}];
 
