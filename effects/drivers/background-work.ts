@@ -238,15 +238,15 @@ export class BackgroundWork {
   }
 
   private get faultCount(): number {
-    const { events, faults } = this.context;
-    return faults.injectedCount + callsIn(events).filter(isFault).length;
+    const { log, faults } = this.context;
+    return faults.injectedCount + callsIn(log.landmarks).filter(isFault).length;
   }
 
   /** Grows with each fault and each request, and when an effect of an order gets a new state at its provider. */
   private get progress(): number {
-    const { events } = this.context;
-    const states = new Set(events.flatMap(changesIn).map(({ effect, subject, to }) => `${effect} ${subject} ${to}`));
-    const requests = callsIn(events).filter(({ to }) => to === PROGRAM);
+    const { landmarks } = this.context.log;
+    const states = new Set(landmarks.flatMap(changesIn).map(({ effect, subject, to }) => `${effect} ${subject} ${to}`));
+    const requests = callsIn(landmarks).filter(({ to }) => to === PROGRAM);
     return this.faultCount + states.size + requests.length;
   }
 

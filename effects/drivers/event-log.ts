@@ -3,11 +3,19 @@
  * ran a step, a query or `recover`. They tell a report that a call during such a span may not belong to any request.
  */
 import { preciseTime } from '../../io/clock.ts';
-import { CLIENT, type Event, type Phase, PROGRAM } from '../history/events.ts';
+import { CLIENT, type Event, isToOwnStore, type Phase, PROGRAM } from '../history/events.ts';
 import type { Aside } from '../history/history.ts';
+
+const isLandmark = (event: Event): boolean =>
+  event.type === 'late' || (event.type === 'call' && (event.fault !== null || !isToOwnStore(event)));
 
 export class EventLog {
   readonly events: Event[] = [];
+  /**
+   * The requests, the calls to providers with their late effects, and the calls that got a fault. A poller adds thousands of statements
+   * to `events`, so a question that is asked at each step of time reads this list.
+   */
+  readonly landmarks: Event[] = [];
   readonly asides: Aside[] = [];
   /** Each call of the program is marked with it. It is undefined while a request or a script is under way. */
   phase: Phase | undefined;
@@ -27,6 +35,7 @@ export class EventLog {
     event.at = preciseTime();
     event.clockMs = this.readClock();
     this.events.push(event);
+    if (isLandmark(event)) this.landmarks.push(event);
   }
 
   /** A report prints the party and then the text, as in "client waits 500 ms". */
