@@ -53,8 +53,8 @@ const isOutOfReach = ({ program }: Program): boolean => OUT_OF_REACH.includes(pr
 const wrong = programs.filter(({ label }) => label === 'wrong');
 const right = programs.filter(({ label }) => label === 'right');
 
-/** Each role has two right programs, which get the same tests. `.ci/full` runs the first of them. */
-test.each(sampleOf(right, 2))('$program is found right', async (program) => {
+/** Each role has two right programs, which get the same tests. `.ci/full` runs the second, which is faster. */
+test.each(sampleOf(right, 2, 1))('$program is found right', async (program) => {
   const { exitCode, text } = await run(program, { seed: String(seedOr(1)) });
   expect(exitCode, text).toBe(0);
 });
