@@ -76,7 +76,7 @@ describe('commands of pages', () => {
 
   const runnable = pages.filter((page) => commandsOf(page).some((text) => !isLeftOut(page)(text)));
   const others = runnable.filter((page) => !isFirstRead(page) && !SHORT.includes(page));
-  const inFull = [...SHORT, ...runnable.filter(isFirstRead), ...sampleOf(others, 5)];
+  const inFull = [...SHORT, ...runnable.filter(isFirstRead), ...sampleOf(others, 9, 1)];
   it.each(byLevel({ run: SHORT, full: inFull }))('%s: run', (page) => {
     expect(runnable).toContain(page);
     for (const { commands, code, output, shown } of runPage(page, isLeftOut(page)).ran) {
@@ -94,7 +94,7 @@ describe('examples in a help text', () => {
   const { finality, remove } = folder();
   afterAll(remove);
 
-  it.each(byLevel({ run: ['saga'], full: ['doctor', 'gate', 'check', 'saga'] }))(
+  it.each(byLevel({ run: ['saga'], full: ['saga', ...sampleOf(['check', 'doctor', 'gate'], 3)] }))(
     'finality %s --help: run as they stand there',
     (command) => {
       const [, text = ''] = /^Examples:\n((?: {2}.*\n)+)/m.exec(finality([command, '--help']).out) ?? [];

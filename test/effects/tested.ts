@@ -37,6 +37,9 @@ export interface Tester {
   tested(file: object, options?: EffectsOptions): Promise<EffectsTested>;
 }
 
+/** Each job starts a database server, which costs more than most of these searches. A test that needs several asks for them. */
+const jobsFor = (file: object): EffectsOptions => ('database' in file ? { jobs: 1 } : {});
+
 export function tester(): Tester {
   const folder = mkdtempSync(join(tmpdir(), 'effects-test-'));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -48,7 +51,7 @@ export function tester(): Tester {
   return {
     folder,
     written,
-    tested: (file, options) => testEffects(written(file), { depth: 1, yesSandbox: true, ...options }),
+    tested: (file, options) => testEffects(written(file), { depth: 1, yesSandbox: true, ...jobsFor(file), ...options }),
   };
 }
 

@@ -14,22 +14,22 @@ import { failedIn, flat, tester } from '../tested.ts';
 import { type Batch, type KnownFault, namesHarmOf, type Runner, runnerOf, type Twin, withPorts } from './batches.ts';
 import { type Caught, caughtBy, savedFailureOf } from './caught-by.ts';
 
-/** The harness confirms a failure by two more runs. Those are repeats, so by default only `.ci/search` makes them. */
+/** The harness confirms a failure by two more runs. Those are repeats, so only `.ci/search` makes them. */
 const CONFIRMS: boolean = sizeOf({ sample: false, whole: true });
 
 /** The key of a run in the journal of `harness/search/tree-search.ts`. */
 const keyOfFirstRun = (schedule: FaultSchedule): string => `play 0 of ${scheduleText(schedule)}`;
 
 /**
- * Unless `confirms` is set, this journal answers a request to confirm a run with that run. A hang is always run again, since a busy
+ * Unless `CONFIRMS` is set, this journal answers a request to confirm a run with that run. A hang is always run again, since a busy
  * machine may be its cause.
  */
-function journalIn(runs: Map<string, Run>, confirms: boolean): Journal {
+function journalIn(runs: Map<string, Run>): Journal {
   return {
     keep: (key, run) => void runs.set(key, runSchema.parse(run)),
     recalled(key) {
       const first = runs.get(key.replace(/^play \d+ of /, 'play 0 of '));
-      return confirms || first?.hasHung ? undefined : first;
+      return CONFIRMS || first?.hasHung ? undefined : first;
     },
   };
 }
@@ -45,13 +45,12 @@ const planFrom = (root: Run): string[] =>
 export async function replayedAsPlanned(
   schedules: readonly FaultSchedule[],
   replay: () => Promise<EffectsTested>,
-  { confirms = CONFIRMS } = {},
 ): Promise<EffectsTested> {
   const runs = new Map<string, Run>();
   const { search } = EFFECTS;
   const spy = vi
     .spyOn(EFFECTS, 'search')
-    .mockImplementation((plan, options) => search(plan, { ...options, journal: journalIn(runs, confirms) }));
+    .mockImplementation((plan, options) => search(plan, { ...options, journal: journalIn(runs) }));
   const tested = await replay().finally(() => spy.mockRestore());
   const root = runs.get(keyOfFirstRun([])) ?? expect.fail(`there was no run without faults\n${tested.text}`);
   for (const steps of schedules.filter(({ length }) => length > 0))
@@ -65,7 +64,7 @@ export interface Replayer {
   /** Runs a program under the recorded schedule of its fault. */
   replay(name: string, twin: Twin): Promise<EffectsTested>;
   /** The recorded schedule is still planned, and breaks the recorded cases. */
-  expectCaught(fault: KnownFault, options?: { readonly confirms: boolean }): Promise<EffectsTested>;
+  expectCaught(fault: KnownFault): Promise<EffectsTested>;
   /** The same for a batch whose faults are all in one program, which is then set up only once. */
   expectAllCaught(): Promise<EffectsTested>;
   /** The repaired twin breaks nothing under that schedule. */
@@ -83,9 +82,9 @@ export function replayerOf(batch: Batch): Replayer {
   return {
     run,
     replay,
-    async expectCaught(fault, options) {
+    async expectCaught(fault) {
       const { breaks, steps } = recorded(fault.name);
-      const tested = await replayedAsPlanned([steps], () => replay(fault.name, 'faulty'), options);
+      const tested = await replayedAsPlanned([steps], () => replay(fault.name, 'faulty'));
       expect(failedIn(tested.result), tested.text).toEqual(expect.arrayContaining(breaks));
       expect(namesHarmOf(fault, breaks), tested.text).toBe(true);
       return tested;

@@ -1,7 +1,7 @@
 /** Tryton's stock module, as Debian has it, through psycopg2. `.ci/full` installs it. */
 import { expect, test } from 'vitest';
 import type { EffectsTested } from '../../../runs/library/effects.ts';
-import { searchTest } from '../../search.ts';
+import { IS_SEARCH, searchTest } from '../../search.ts';
 import { failedIn, reasonIn } from '../tested.ts';
 import { faultIn, TRYTON } from './batches.ts';
 import { replayerOf } from './replay.ts';
@@ -14,11 +14,11 @@ const { run, expectCaught } = replayerOf(TRYTON);
 function expectWrongStock({ result, text }: EffectsTested): void {
   const rule = 'EFFECT-INVARIANT.closed-stock-is-right';
   expect([failedIn(result), reasonIn(result, rule)], text).toEqual([[rule], 'seen/overlap']);
-  expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced, text).toEqual([3, 3]);
+  if (IS_SEARCH) expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced, text).toEqual([3, 3]);
 }
 
 test('closes a period without a move that is booked at the same time', { timeout: SEARCH_MS }, async () =>
-  expectWrongStock(await expectCaught(faultIn(TRYTON, 'close'), { confirms: true })),
+  expectWrongStock(await expectCaught(faultIn(TRYTON, 'close'))),
 );
 
 searchTest(
