@@ -5,6 +5,7 @@ import { runConformance } from '../../runs/library/conformance.ts';
 import { testEffects } from '../../runs/library/effects.ts';
 import { blamedIn } from '../conformance/sink/hooks/run.ts';
 import { flat } from '../effects/tested.ts';
+import { sizeOf } from '../search.ts';
 
 const FILE = fileURLToPath(new URL('../../examples/tcc/stock.effects.yaml', import.meta.url));
 const SINGLE_FAULTS = { depth: 1, yesSandbox: true, failFast: true };
@@ -13,7 +14,8 @@ afterEach(() => void vi.unstubAllEnvs());
 
 describe('test effects', () => {
   test('passes the right service', async () => {
-    const { exitCode, text } = await testEffects(FILE, SINGLE_FAULTS);
+    const faults = sizeOf({ sample: { only: 'overtaken,kill-after,race' }, whole: {} });
+    const { exitCode, text } = await testEffects(FILE, { ...SINGLE_FAULTS, ...faults });
     expect(exitCode, text).toBe(0);
   });
 

@@ -6,6 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { type ProofResult, prove } from '../../../index.ts';
 import { RUN_FORMATS } from '../../../reports/index.ts';
 import { byLevel, fullRows, fullTest } from '../../level.ts';
+import { sizeOf } from '../../search.ts';
 import { folder } from '../folder.ts';
 
 const { finality, remove } = folder();
@@ -13,13 +14,13 @@ afterAll(remove);
 const run = (line: string, ...more: string[]) => finality([...line.split(' '), ...more]);
 const file = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const unbounded = (name: string) => file(`test/drafts/unbounded/${name}.ts`);
-/** `.ci/full` runs the default. */
-const only = (faults: string) => byLevel({ run: ['--allow', faults], full: [] });
+/** The faults that a test needs. `.ci/search` runs the default, which has all of them. */
+const only = (faults: string) => sizeOf({ sample: faults === '' ? [] : ['--allow', faults], whole: [] });
 const having = ({ properties }: ProofResult, wanted: string) =>
   properties.filter(({ verdict }) => verdict === wanted).map(({ property }) => property);
 
 test('the reference is proved, and every format has its record', () => {
-  const { code, out } = run('prove --json --events proof', ...only('usual'));
+  const { code, out } = run('prove --json --events proof', ...byLevel({ run: ['--allow', 'usual'], full: [] }));
   const result: ProofResult = JSON.parse(out);
   expect(code).toBe(0);
   expect(having(result, 'left to verify')).toEqual([

@@ -61,7 +61,7 @@ const OMISSIONS = MACHINES.flatMap((kind) =>
 );
 
 /** This compares the engines. The drafts that were written to mislead the prover are all in test/sims/wrong-models/. */
-test.each(['published', ...sampleOf(MUTANTS, 8), ...sampleOf(OTHER_READINGS, 12), ...sampleOf(OMISSIONS, 40)])(
+test.each(['published', ...sampleOf(MUTANTS, 16), ...sampleOf(OTHER_READINGS, 24), ...sampleOf(OMISSIONS, 80)])(
   '%s',
   (name) => {
     const draft = named(name);

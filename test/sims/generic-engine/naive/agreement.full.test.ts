@@ -21,7 +21,7 @@ function naiveVerdicts(graph: Graph, [first, second]: readonly [ConditionName, C
   };
 }
 
-const SEED_COUNT = sizeOf({ sample: 3, whole: 40 });
+const SEED_COUNT = sizeOf({ sample: 2, whole: 40 });
 const seeds = Array.from({ length: SEED_COUNT }, (_, index) => seedOr(0) + index);
 
 test.each(seeds)(
