@@ -2,7 +2,7 @@
 import { sleep } from '../../../../io/clock.ts';
 import { Breakpoints } from './breakpoints.ts';
 import type { Called } from './history.ts';
-import { ended, expectReleased } from './steps.ts';
+import { ended, expectReleased, held } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
 import { momentsIn, readyFor, usualCall, type Write } from './usual-call.ts';
 
@@ -58,15 +58,33 @@ async function killAtMoments(trial: HooksTrial, hook: Write, usualMs: number): P
   }
 }
 
+/**
+ * A store does some work only after many writes, such as a checkpoint or a new segment. The first and the last order must outlast that
+ * and a kill. The orders between them are released, unless the hooks can only post.
+ */
+async function killAfterMany(trial: HooksTrial, count: number): Promise<void> {
+  const first = await ended(trial, await held(trial), 'post');
+  for (let index = 2; index < count; index++)
+    await ended(trial, await held(trial, {}), trial.canReserve ? 'release' : 'post');
+  const last = await ended(trial, await held(trial, {}), 'post');
+  await trial.kill();
+  for (const order of [first, last]) await trial.finish('lookUp', order);
+}
+
 export async function killAtWork(trial: HooksTrial): Promise<void> {
   const breakpoints = await Breakpoints.open(trial);
+  let killedPosts = 0;
   for (const hook of trial.canReserve ? (['post', 'reserve', 'release'] as const) : (['post'] as const)) {
     const { ms, changes } = await usualCall(trial, hook, breakpoints);
     const points = await breakpoints.killPointsAmong(changes, hook, MOST_KILLED_CALLS);
+    if (hook === 'post') killedPosts = points.length === 0 ? MOST_KILLED_CALLS : points.length;
     if (points.length === 0) await killAtMoments(trial, hook, ms);
     for (const point of points) {
       const order = await readyFor(trial, hook);
       await recover(trial, await breakpoints.killAt(point, () => trial.ask(hook, order)));
     }
   }
+  /** The killed calls may have been many writes already. */
+  const ordersLeft = MOST_KILLED_CALLS - killedPosts;
+  if (ordersLeft > 1) await killAfterMany(trial, ordersLeft);
 }
