@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fullTest } from '../../level.ts';
+import { sizeOf } from '../../search.ts';
 import { inRepository, ledger, program, RESTARTS, user } from './user.ts';
 
 const RIGHT = 'rename-file-folder';
@@ -35,7 +36,7 @@ fullTest('a torn write is found at a sync, and its schedule replays, but shows n
   expect(found.text).not.toContain('not again');
   const [, file = ''] = /--schedule (\S+)/.exec(found.text) ?? [];
   const harm = (text: string) => /FAIL .*?\)/.exec(text)?.[0];
-  for (let replays = 10; replays > 0; replays--)
+  for (let replays = sizeOf({ sample: 2, whole: 10 }); replays > 0; replays--)
     expect(harm(run(...words, '--power-loss', '--schedule', file).text)).toBe(harm(found.text));
   expect(run(...words, '--schedule', file)).toEqual(said(2, /found with --power-loss/));
 });

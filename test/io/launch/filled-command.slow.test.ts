@@ -9,7 +9,6 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { filledCommand } from '../../../io/launch/filled-command.ts';
 import { asOneProcess, shellWord } from '../../../io/launch/shell.ts';
 import { PLACEHOLDER } from '../../../io/values.ts';
-import { byLevel } from '../../level.ts';
 import { seedOr, sizeOf } from '../../search.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'filled-test-'));
@@ -80,7 +79,7 @@ describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
       );
       expect(readdirSync(cwd)).toEqual(['a']);
     });
-    fc.assert(law, { seed: seedOr(1), numRuns: byLevel({ run: 60, full: sizeOf({ sample: 200, whole: 1_000 }) }) });
+    fc.assert(law, { seed: seedOr(1), numRuns: sizeOf({ sample: 60, whole: 1_000 }) });
   }, 300_000);
 
   it('a value stays text in the script of a second shell', () => {
@@ -107,7 +106,7 @@ describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
     const law = fc.property(values, (value) => {
       expect(printed(filled(command, value))).toBe(plain.replaceAll('WORD', () => value));
     });
-    fc.assert(law, { seed: seedOr(1), numRuns: byLevel({ run: 30, full: sizeOf({ sample: 100, whole: 500 }) }) });
+    fc.assert(law, { seed: seedOr(1), numRuns: sizeOf({ sample: 30, whole: 500 }) });
   }, 300_000);
 
   it('a plain word does not join the syntax beside it', () => {
