@@ -5,8 +5,11 @@ import { command, matching, name, oneOrMore, pointer, request, sql, variable, wi
 
 const names = oneOrMore(name).optional();
 
+/** How `keep` says where a response has a value. */
+export const SOURCE = /^(\/.*|header:\S+( .*\*.*)?|text:.*\*.*)$/;
+
 const source = matching(
-  /^(\/.*|header:\S+( .*\*.*)?|text:.*\*.*)$/,
+  SOURCE,
   'This does not say where the value is',
   'Write a JSON pointer, "header:NAME", or "text:" and the text around it with * in its place.',
 );

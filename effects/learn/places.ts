@@ -2,6 +2,7 @@
 import { leavesOf } from '../../io/values.ts';
 import type { Answer } from '../drivers/client.ts';
 import { valueAt } from '../drivers/customer.ts';
+import { SOURCE } from '../file/flow-schema.ts';
 import { Substrings } from './text-index.ts';
 
 /** A text is found by the segment of a path before it, or else by what stands before it back to the last digit. */
@@ -50,7 +51,7 @@ export class Places {
     const inText =
       isTelling || (mayBePart && answer.json === undefined) ? patternsIn(answer.text, text, this.secrets) : [];
     return [...(this.leaves.get(text) ?? []), ...inHeaders, ...inText.map((pattern) => `text:${pattern}`)].filter(
-      (source) => String(valueAt(source, answer)) === text,
+      (source) => SOURCE.test(source) && String(valueAt(source, answer)) === text,
     );
   }
 }

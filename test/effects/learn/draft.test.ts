@@ -226,6 +226,12 @@ paths:
   });
 });
 
+it('a value is not kept from a header without a name, and stays secret', async () => {
+  const draft = await learnt(JSON.stringify(browsing(SECRETS)).replace('Set-Cookie', ''));
+  expect(draft).toHaveProperty('actions.pay');
+  for (const secret of SECRETS) expect(JSON.stringify(draft)).not.toContain(secret);
+});
+
 it('a file with any member replaced gives a draft that the reader accepts, or an error', () => {
   const damaged = (file: object, at: number, value: unknown) => {
     let count = 0;
