@@ -154,9 +154,9 @@ test("the gate's rule of release is proved", async () => {
   expect([ok, having(result, 'proved')]).toEqual([true, ['GATE-LEAK', 'GATE-RELEASE', 'GATE-TIMEOUT']]);
 });
 
-fullTest('a timer that repeats start anew gives no closure', () => {
+fullTest('a timer that repeats start anew gives no closure, and breaks the bound on a promise', () => {
   const result = JSON.parse(run('prove --json --allow coordinator-crash --draft', unbounded('timer-put-off')).out);
-  expect([...having(result, 'not proved'), ...having(result, 'violated')]).toEqual(['T2']);
+  expect([having(result, 'not proved'), having(result, 'violated')]).toEqual([['T2'], ['TB']]);
 });
 
 test('a limit or an interruption is neither a proof nor a violation', async () => {
