@@ -2,7 +2,7 @@
 import { sleep } from '../../../../io/clock.ts';
 import { Breakpoints } from './breakpoints.ts';
 import type { Called } from './history.ts';
-import { ended, expectReleased, held } from './steps.ts';
+import { ended, expectReleased, held, posted } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
 import { momentsIn, readyFor, usualCall, type Write } from './usual-call.ts';
 
@@ -63,7 +63,7 @@ async function killAtMoments(trial: HooksTrial, hook: Write, usualMs: number): P
  * and a kill. The orders between them are released, unless the hooks can only post.
  */
 async function killAfterMany(trial: HooksTrial, count: number): Promise<void> {
-  const first = await ended(trial, await held(trial), 'post');
+  const first = await posted(trial);
   for (let index = 2; index < count; index++)
     await ended(trial, await held(trial, {}), trial.canReserve ? 'release' : 'post');
   const last = await ended(trial, await held(trial, {}), 'post');
