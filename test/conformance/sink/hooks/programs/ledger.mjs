@@ -28,8 +28,10 @@ const HOOKS = {
     return 'done';
   },
   async post(db, key) {
+    /** A post adds its mark before it removes the hold. So a copy without the lock, which reads in the other order, finds one of them. */
+    const isHeld = await has(db, 'holds', key);
     if (await has(db, 'marks', key)) return 'done';
-    if (!(await has(db, 'holds', key))) return 'refused';
+    if (!isHeld) return 'refused';
     await add(db, 'marks', key);
     await removeHold(db, key);
     await add(db, 'bookings', key);
