@@ -9,6 +9,8 @@ import { momentsIn, readyFor, usualCall, type Write } from './usual-call.ts';
 /** Of one hook. Each call that is killed uses up an order, and a vendor's stock or funds may cover no more. */
 const MOST_KILLED_CALLS = 24;
 
+const RARE_WORK = 'work that a store does more rarely than once in about twenty orders, such as a rare checkpoint';
+
 interface TimedKill {
   /** So many calls begin one after the other, so that the kill finds each at another step. */
   readonly calls: number;
@@ -73,6 +75,7 @@ async function killAfterMany(trial: HooksTrial, count: number): Promise<void> {
 
 export async function killAtWork(trial: HooksTrial): Promise<void> {
   const breakpoints = await Breakpoints.open(trial);
+  trial.unseen.add(RARE_WORK);
   let killedPosts = 0;
   for (const hook of trial.canReserve ? (['post', 'reserve', 'release'] as const) : (['post'] as const)) {
     const { ms, changes } = await usualCall(trial, hook, breakpoints);
