@@ -1,4 +1,5 @@
 import { configDefaults, defineConfig } from 'vitest/config';
+import { LongestFirst } from './scripts/checks/longest-first.ts';
 import { SOURCE_FOLDERS } from './test/arrows.ts';
 
 const source = (path: string): string => new URL(path, import.meta.url).pathname;
@@ -7,8 +8,8 @@ const source = (path: string): string => new URL(path, import.meta.url).pathname
 const SUFFIXES = ['slow', 'realtime', 'full'] as const;
 const filesOf = (suffix: string): string => `test/**/*.${suffix}.test.ts`;
 
-/** These tests often wait for a server or a timeout, so a third worker keeps two cores busy. */
-const WITH_PROCESSES = { maxWorkers: 3, sequence: { groupOrder: 1 } };
+/** These tests often wait for a server or a timeout, so a third worker keeps two cores busy. `.ci/full` asks for more in some lanes. */
+const WITH_PROCESSES = { maxWorkers: Number(process.env.FILES_AT_ONCE ?? 3), sequence: { groupOrder: 1 } };
 
 export default defineConfig({
   /** As in tsconfig.json. */
@@ -32,12 +33,13 @@ export default defineConfig({
       },
       { extends: true, test: { name: 'slow', include: [filesOf('slow')], ...WITH_PROCESSES } },
       { extends: true, test: { name: 'full', include: [filesOf('full')], ...WITH_PROCESSES } },
-      /** After all others, and one file at a time: a race in real time must not share its cores with a search. */
+      /** After all others: a race in real time must not share its cores with a search. These files mostly wait. */
       {
         extends: true,
-        test: { name: 'realtime', include: [filesOf('realtime')], maxWorkers: 1, sequence: { groupOrder: 2 } },
+        test: { name: 'realtime', include: [filesOf('realtime')], maxWorkers: 3, sequence: { groupOrder: 2 } },
       },
     ],
+    sequence: { sequencer: LongestFirst },
     setupFiles: ['test/setup.ts'],
     /** Only for what hangs: a busy machine is no failure. */
     testTimeout: 600_000,

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { caseIn, recordedCases } from '../../../scripts/checks/found-cases.ts';
 import { LANES, laneOf, matches, PATTERNS_BY_LANE, ROOT, testFiles } from '../../../scripts/checks/lanes.ts';
+import { LONGEST } from '../../../scripts/checks/longest-first.ts';
 import { roundOf, variesWithSeed } from '../../../scripts/checks/searches.ts';
 import { code, sources } from '../../sources.ts';
 
@@ -54,6 +55,10 @@ test.each([
 test('a file that .ci/run never runs does not ask for the level', () => {
   const asksForLevel = (text: string) => /from '[./]*level\.ts'|env\.CHECKS/.test(text);
   expect(pathsWhere(({ path, text }) => /\.(full|realtime)\.test/.test(path) && asksForLevel(text))).toEqual([]);
+});
+
+test('each file that is to start first exists', () => {
+  expect(testFiles()).toEqual(expect.arrayContaining([...LONGEST]));
 });
 
 test('no test is retried', () => {

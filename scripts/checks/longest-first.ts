@@ -1,0 +1,30 @@
+/** The order of test files. A long file that starts last would leave the cores idle, and vitest knows no times in a fresh clone. */
+import { relative } from 'node:path';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { ROOT } from './lanes.ts';
+
+/** These take five minutes or more in `.ci/full`, which prints its slowest files at the end. */
+export const LONGEST: readonly string[] = [
+  'test/bin/commands/prove.slow.test.ts',
+  'test/conformance/party/model-written.full.test.ts',
+  'test/conformance/system/faulty.slow.test.ts',
+  'test/effects/known-faults/reported-1.full.test.ts',
+  'test/effects/known-faults/reported-2.full.test.ts',
+  'test/effects/known-faults/reported-twins.full.test.ts',
+  'test/effects/known-faults/timeouts.full.test.ts',
+  'test/effects/known-faults/transactions.full.test.ts',
+  'test/effects/known-faults/tryton.full.test.ts',
+  'test/effects/stores/connections.full.test.ts',
+  'test/pages.slow.test.ts',
+  'test/pipelines/pipelines.slow.test.ts',
+  'test/released/stored.slow.test.ts',
+];
+
+const isLong = ({ moduleId }: TestSpecification): boolean => LONGEST.includes(relative(ROOT, moduleId));
+
+export class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const sorted = await super.sort(files);
+    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
+  }
+}
