@@ -42,8 +42,8 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     setupFiles: ['test/setup.ts'],
     /** Only for what hangs: a busy machine is no failure. */
-    testTimeout: 600_000,
-    hookTimeout: 600_000,
+    testTimeout: 1_200_000,
+    hookTimeout: 1_200_000,
     /** Nothing of ours has state of its own, and loading everything anew for every file takes a fifth of the time. */
     isolate: false,
     maxWorkers: 2,

@@ -80,7 +80,7 @@ const WRONG: readonly (readonly [
   ['readsLastPage', 'coordinator', 'restart-after-a-crowd', 'CEF-COO-22', 'restart-after-crowd'],
 ];
 
-test.each(sample(WRONG, 9))('%s as the %s fails %s: %s', { timeout: 600_000 }, async (name, as, id, clauses, why) => {
+test.each(sample(WRONG, 9))('%s as the %s fails %s: %s', async (name, as, id, clauses, why) => {
   const { exitCode, result, text } = await played({ [as]: faulty(name) }, id);
   const { failed = [], reasons = [] } = result.cases[0] ?? {};
   expect([exitCode, failed.map(({ clause }) => clause)], text).toEqual([1, expect.arrayContaining(clauses.split(' '))]);

@@ -9,11 +9,7 @@ const { run } = replayerOf(REPORTED);
 /** `.ci/search` also tries the faults that need only one request. */
 const FAULTS = sizeOf({ sample: { only: 'rival,followed,together,overlap' }, whole: {} });
 
-test.each(['05-meeting-requests', '19-web-shop'])(
-  'the twin of %s holds when two requests meet',
-  async (name) => {
-    const { exitCode, text } = await run(name, 'repaired', FAULTS);
-    expect(exitCode, text).toBe(0);
-  },
-  900_000,
-);
+test.each(['05-meeting-requests', '19-web-shop'])('the twin of %s holds when two requests meet', async (name) => {
+  const { exitCode, text } = await run(name, 'repaired', FAULTS);
+  expect(exitCode, text).toBe(0);
+});

@@ -6,7 +6,6 @@ import { failedIn, reasonIn } from '../tested.ts';
 import { faultIn, TRYTON } from './batches.ts';
 import { replayerOf } from './replay.ts';
 
-const SEARCH_MS = 1_200_000;
 const SEARCH = { jobs: 2, failFast: true };
 
 const { run, expectCaught } = replayerOf(TRYTON);
@@ -17,22 +16,13 @@ function expectWrongStock({ result, text }: EffectsTested): void {
   if (IS_SEARCH) expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced, text).toEqual([3, 3]);
 }
 
-test('closes a period without a move that is booked at the same time', { timeout: SEARCH_MS }, async () =>
-  expectWrongStock(await expectCaught(faultIn(TRYTON, 'close'))),
-);
+test('closes a period without a move that is booked at the same time', async () =>
+  expectWrongStock(await expectCaught(faultIn(TRYTON, 'close'))));
 
-searchTest(
-  'the search finds the missing move',
-  async () => expectWrongStock(await run('close', 'faulty', SEARCH)),
-  SEARCH_MS,
-);
+searchTest('the search finds the missing move', async () => expectWrongStock(await run('close', 'faulty', SEARCH)));
 
-searchTest(
-  'never assigns the last lamp twice',
-  async () => {
-    const { exitCode, result, text } = await run('assign', 'repaired', SEARCH);
-    expect(exitCode, text).toBe(0);
-    expect(result.cases.find(({ id }) => id === 'EFFECT-OVERSOLD.assign')?.verdict.verdict).toBe('passed');
-  },
-  SEARCH_MS,
-);
+searchTest('never assigns the last lamp twice', async () => {
+  const { exitCode, result, text } = await run('assign', 'repaired', SEARCH);
+  expect(exitCode, text).toBe(0);
+  expect(result.cases.find(({ id }) => id === 'EFFECT-OVERSOLD.assign')?.verdict.verdict).toBe('passed');
+});

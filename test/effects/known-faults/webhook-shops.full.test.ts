@@ -17,7 +17,7 @@ test('the twin of course-inbox holds when requests overlap', async () => {
 });
 
 for (const { name } of searchRows(WEBHOOK_SHOPS.faults))
-  test(`the twin of ${name} holds under every single fault`, { timeout: 900_000 }, async () => {
+  test(`the twin of ${name} holds under every single fault`, async () => {
     const { exitCode, text } = await replayer.run(name, 'repaired', { jobs: 4 });
     expect(exitCode, text).toBe(0);
   });
