@@ -33,10 +33,10 @@ export default defineConfig({
       },
       { extends: true, test: { name: 'slow', include: [filesOf('slow')], ...WITH_PROCESSES } },
       { extends: true, test: { name: 'full', include: [filesOf('full')], ...WITH_PROCESSES } },
-      /** After all others: a race in real time must not share its cores with a search. These files mostly wait. */
+      /** After all others, and one file at a time: a race in real time misses its moment if it shares its cores, even with other races. */
       {
         extends: true,
-        test: { name: 'realtime', include: [filesOf('realtime')], maxWorkers: 3, sequence: { groupOrder: 2 } },
+        test: { name: 'realtime', include: [filesOf('realtime')], maxWorkers: 1, sequence: { groupOrder: 2 } },
       },
     ],
     sequence: { sequencer: LongestFirst },

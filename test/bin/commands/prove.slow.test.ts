@@ -6,7 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { type ProofResult, prove } from '../../../index.ts';
 import { RUN_FORMATS } from '../../../reports/index.ts';
 import { byLevel, fullRows, fullTest } from '../../level.ts';
-import { sizeOf } from '../../search.ts';
+import { searchTest, sizeOf } from '../../search.ts';
 import { folder } from '../folder.ts';
 
 const { finality, remove } = folder();
@@ -131,7 +131,7 @@ test('a seeded run that violates a claim outside the proof fails the run, replay
 });
 
 for (const name of ['third-crash', 'three-votes'])
-  fullTest(`the default search of verify passes ${name}`, () => {
+  searchTest(`the default search of verify passes ${name}`, () => {
     expect(run('verify --draft', unbounded(name))).toMatchObject({ code: 0 });
   });
 

@@ -6,7 +6,7 @@ import { prunedSingles } from '../../../effects/search/pruning.ts';
 import { type Run, runSchema } from '../../../effects/search/run.ts';
 import { type FaultSchedule, scheduleText } from '../../../harness/search/faults.ts';
 import { childrenOf } from '../../../harness/search/tree.ts';
-import type { EffectsTested } from '../../../runs/library/effects.ts';
+import type { EffectsOptions, EffectsTested } from '../../../runs/library/effects.ts';
 import { EFFECTS } from '../../../runs/roles.ts';
 import type { Journal } from '../../../sims/run/journal.ts';
 import { sizeOf } from '../../search.ts';
@@ -62,9 +62,9 @@ export interface Replayer {
   /** Searches a program, or does what the options say. */
   readonly run: Runner;
   /** Runs a program under the recorded schedule of its fault. */
-  replay(name: string, twin: Twin): Promise<EffectsTested>;
+  replay(name: string, twin: Twin, options?: EffectsOptions): Promise<EffectsTested>;
   /** The recorded schedule is still planned, and breaks the recorded cases. */
-  expectCaught(fault: KnownFault): Promise<EffectsTested>;
+  expectCaught(fault: KnownFault, options?: EffectsOptions): Promise<EffectsTested>;
   /** The same for a batch whose faults are all in one program, which is then set up only once. */
   expectAllCaught(): Promise<EffectsTested>;
   /** The repaired twin breaks nothing under that schedule. */
@@ -77,14 +77,14 @@ export function replayerOf(batch: Batch): Replayer {
   const { folder, written } = tester();
   const run = runnerOf(batch, folder);
   const recorded = (name: string): Caught => JSON.parse(withPorts(batch, JSON.stringify(caughtBy(batch.folder, name))));
-  const replay: Replayer['replay'] = (name, twin) =>
-    run(name, twin, { schedule: written(savedFailureOf(name, recorded(name))) });
+  const replay: Replayer['replay'] = (name, twin, options) =>
+    run(name, twin, { ...options, schedule: written(savedFailureOf(name, recorded(name))) });
   return {
     run,
     replay,
-    async expectCaught(fault) {
+    async expectCaught(fault, options) {
       const { breaks, steps } = recorded(fault.name);
-      const tested = await replayedAsPlanned([steps], () => replay(fault.name, 'faulty'));
+      const tested = await replayedAsPlanned([steps], () => replay(fault.name, 'faulty', options));
       expect(failedIn(tested.result), tested.text).toEqual(expect.arrayContaining(breaks));
       expect(namesHarmOf(fault, breaks), tested.text).toBe(true);
       return tested;

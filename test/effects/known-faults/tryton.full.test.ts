@@ -16,8 +16,9 @@ function expectWrongStock({ result, text }: EffectsTested): void {
   if (IS_SEARCH) expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced, text).toEqual([3, 3]);
 }
 
+/** Each job sets up a database of its own, which takes minutes. */
 test('closes a period without a move that is booked at the same time', async () =>
-  expectWrongStock(await expectCaught(faultIn(TRYTON, 'close'))));
+  expectWrongStock(await expectCaught(faultIn(TRYTON, 'close'), { jobs: 1 })));
 
 searchTest('the search finds the missing move', async () => expectWrongStock(await run('close', 'faulty', SEARCH)));
 
