@@ -2,10 +2,21 @@
  * All parties of a production site as real processes in one folder: log server, sidecars with their hooks, coordinator.
  * With `KEEP_SITE=1`, the folder `finality-site-…` stays in the temporary folder, with all books and output.
  */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { waitUntil } from '../../../io/clock.ts';
+import { attempt, killFound, pidsFrom } from '../../../io/launch/tree.ts';
 import type { Composite } from '../../../kit/coordinator/ports.ts';
 import {
   type Compensation,
@@ -22,6 +33,7 @@ import { TOKENS } from '../sidecars.ts';
 import { Party } from './party.ts';
 
 const BANK = fileURLToPath(new URL('bank.mjs', import.meta.url));
+const END_MS = 120_000;
 const built = (name: string): string => join(dirname(COMMAND[0]), `${name}.js`);
 
 /** What differs from a payment of 100 at the sink that has the child's name. */
@@ -134,7 +146,22 @@ export class ProductionSite {
   async close(): Promise<void> {
     await Promise.all([...this.parties.values()].map((party) => party.stop('SIGKILL')));
     await Promise.all([...this.parties.values()].map(({ disk }) => disk?.close()));
-    if (process.env.KEEP_SITE === undefined) rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+    await this.endOrphans();
+    if (process.env.KEEP_SITE === undefined) rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  /** The processes that work in the site's folder. */
+  private processes(): readonly number[] {
+    const folder = attempt(() => realpathSync(this.folder));
+    if (folder === undefined) return [];
+    return pidsFrom(1).filter((pid) => attempt(() => readlinkSync(`/proc/${pid}/cwd`)) === folder);
+  }
+
+  /** Hooks outlive a sidecar that was killed, and would write their books while the folder is removed. */
+  private async endOrphans(): Promise<void> {
+    killFound(() => this.processes());
+    const haveEnded = await waitUntil(async () => this.processes().length === 0, END_MS);
+    if (!haveEnded) throw new Error(`the processes ${this.processes().join(', ')} still work in ${this.folder}`);
   }
 
   private async stageAt(sinkId: string, params: object): Promise<void> {
