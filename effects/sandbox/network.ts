@@ -93,7 +93,7 @@ export async function containedNetwork({ folder, hosts, sockets, lookedUp }: Con
     [...UNSHARE, SETUP, '-', folder, process.execPath, namespaceOf('self') ?? '', ...hidden],
     {
       env: toolsEnvironment(),
-      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+      stdio: ['pipe', 'ignore', 'pipe', 'ipc'],
       detached: true,
     },
   );
@@ -108,6 +108,7 @@ export async function containedNetwork({ folder, hosts, sockets, lookedUp }: Con
     async close() {
       if (!keeper.connected) return;
       keeper.disconnect();
+      keeper.stdin?.destroy();
       await once(keeper, 'exit');
     },
   };

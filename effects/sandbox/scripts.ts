@@ -69,7 +69,8 @@ require('node:readline').createInterface(process.stdin).on('line', (line) => {
 
 /**
  * Holds a namespace open, and hands the harness sockets that belong to it. It reports the names that programs look up,
- * and ends every process in the namespace when the harness is gone.
+ * and ends every process in the namespace when its input ends, as it does when the harness is gone. It cannot wait for
+ * `disconnect`, which Node holds back for as long as a socket that was sent has not been taken.
  */
 export const KEEPER = `
 const fs = require('node:fs');
@@ -96,7 +97,8 @@ names.on('message', (query, from) => {
   names.send(query, from.port, from.address);
 });
 names.bind(53, '127.0.0.1', () => process.send({ id: 0 }));
-process.on('disconnect', () => {
+process.on('error', () => {});
+process.stdin.resume().on('close', () => {
   const own = fs.readlinkSync('/proc/self/ns/net');
   if (own === process.argv[2]) process.exit(1);
   for (const pid of fs.readdirSync('/proc').map(Number)) {
