@@ -1,5 +1,6 @@
 /** The reports of the failures in test/corpus/effects/causes-2/, whose expected.json has the true causes. */
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { testEffects } from '../../../runs/library/effects.ts';
 import { inCorpus } from '../../corpus.ts';
@@ -7,6 +8,7 @@ import { flat, tester } from '../tested.ts';
 import { reportOf } from './causes.ts';
 
 const { written } = tester();
+const RARE_TIMERS = fileURLToPath(new URL('rare-timers.py', import.meta.url));
 
 test.each([
   ['01', /> \d+ webhook#1 UPDATE products .* Cause webhook#1 payment.done read .* then ran .*"UPDATE products/],
@@ -14,8 +16,6 @@ test.each([
     '02',
     /> \d+ webhook#1 INSERT INTO events .* Cause webhook#1 .*\(the reply was 503\), ran "INSERT INTO events .* webhook#2 .* answered 200/,
   ],
-  ['03', /Cause in the program \(outside any request\), POST \/messages had no effect.* to 0 \(error\) outside/],
-  ['04', /Cause .* killed.* from 0 \(pending\) to 0 \(processing\)/],
   ['05', /started again .*> \d+ \S+ POST \/messages.* Cause after the restart the request was sent again/],
   ['06', /Cause .* to 0 \(failed\) during pay, after it sent GET \/payments\/payment_1 \(the reply was 503\)/],
   ['07', /> \d+ topup#2 POST \/charges.* Neither call had an idempotency key/],
@@ -49,6 +49,20 @@ test.each([
   ],
 ])('the report of %s in the second batch tells what led to the harm', async (program, told) => {
   expect(await reportOf(program, 'causes-2')).toMatch(told);
+});
+
+/**
+ * These reports tell what a timer has changed, so the record must be read between the request and the timer. The clock runs on during
+ * that reading, and on a busy machine the programs' own timers of half a second would come first.
+ */
+test.each([
+  ['03', /Cause in the program \(outside any request\), POST \/messages had no effect.* to 0 \(error\) outside/],
+  ['04', /Cause .* killed.* from 0 \(pending\) to 0 \(processing\)/],
+])('the report of %s in the second batch tells what its timer has changed', async (program, told) => {
+  const cwd = inCorpus(`effects/causes-2/${program}`);
+  const file = readFileSync(`${cwd}/effects.yaml`, 'utf8').replace('app.py', `'${RARE_TIMERS}'`);
+  const withRareTimers = written(`${file}cwd: ${JSON.stringify(cwd)}`, `${program}.yaml`);
+  expect(await reportOf(program, 'causes-2', withRareTimers)).toMatch(told);
 });
 
 test('an event that was handled comes again after a later action', async () => {

@@ -7,12 +7,12 @@ import { inCorpus } from '../../corpus.ts';
 import { flat } from '../tested.ts';
 import { replayedAsPlanned } from './replay.ts';
 
-/** The report of a replay, as one line. Each program has the saved failure of its trial beside it. */
-export async function reportOf(program: string, batch = 'causes'): Promise<string> {
+/** The report of a replay, as one line. Each program has the saved failure of its trial beside it. `file` replaces its effects file. */
+export async function reportOf(program: string, batch = 'causes', file?: string): Promise<string> {
   const at = (name: string) => inCorpus(`effects/${batch}/${program}/${name}`);
   const { steps }: SavedFailure = JSON.parse(readFileSync(at('failure.json'), 'utf8'));
   const { exitCode, text } = await replayedAsPlanned([steps], () =>
-    testEffects(at('effects.yaml'), { schedule: at('failure.json'), yesSandbox: true }),
+    testEffects(file ?? at('effects.yaml'), { schedule: at('failure.json'), yesSandbox: true }),
   );
   expect(exitCode, text).toBe(1);
   return flat(text);
