@@ -6,6 +6,7 @@ import { realpathSync, rmSync } from 'node:fs';
 import { attempt, procFile } from './launch/tree.ts';
 
 const MOUNT_POINT_COLUMN = 4;
+const REMOVAL_TRIES = 5;
 
 /** The table writes a space, a tab, a line break and a backslash in octal. Each other character of `procFile` is one byte. */
 function decodedPath(written: string): string {
@@ -25,7 +26,16 @@ export function mountPointIn(folder: string): string | undefined {
 /** Removes a folder that a program under test could write to. If something is mounted in it, it stays, and that path is returned. */
 export function removeUnlessMounted(folder: string): string | undefined {
   const mountPoint = mountPointIn(folder);
-  /** A process that was just killed may have written once more. */
-  if (mountPoint === undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  if (mountPoint === undefined) remove(folder, REMOVAL_TRIES);
   return mountPoint;
+}
+
+/** A process that was just killed may write once more. The retries of `rmSync` do not list the folder again, and would miss that file. */
+function remove(folder: string, tries: number): void {
+  try {
+    rmSync(folder, { recursive: true, force: true });
+  } catch (error) {
+    if (tries === 1 || Object(error).code !== 'ENOTEMPTY') throw error;
+    remove(folder, tries - 1);
+  }
 }

@@ -2,12 +2,13 @@
  * `sqlite:FILE` as a target: a process of its own, which is killed like any other. FILE only names the disk and is never
  * opened, because it may hold the user's data.
  */
-import { existsSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { ownProgram } from '../../../harness/process/targets/own-program.ts';
 import { stdioTarget } from '../../../harness/process/targets/stdio.ts';
 import type { Target } from '../../../harness/process/targets/target.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
+import { removeUnlessMounted } from '../../../io/mounts.ts';
 import { Disk } from '../../../io/power/disk.ts';
 import { SQLITE_MISTAKES } from '../../../kit/log/sqlite.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
@@ -25,7 +26,7 @@ export function sqliteTarget(name: string, given: string, mistake: string | unde
   let made: { readonly folder: string; readonly target: Target } | undefined;
   const remove = () => {
     process.removeListener('exit', remove);
-    if (made !== undefined) rmSync(made.folder, { recursive: true, force: true, maxRetries: 5 });
+    if (made !== undefined) removeUnlessMounted(made.folder);
     made = undefined;
   };
   const targetIn = (folder: string): Target => {

@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { HttpCommands } from '../../../harness/process/targets/http.ts';
 import { isListening } from '../../../io/address.ts';
 import { signal } from '../../../io/launch/tree.ts';
+import { removeUnlessMounted } from '../../../io/mounts.ts';
 import { freePort } from '../../free-port.ts';
 import { fromCondaForge } from '../../installed.ts';
 import { type Certificates, makeCertificates } from './certificates.ts';
@@ -49,7 +50,7 @@ export class Servers {
 
   end(): void {
     for (const pid of this.groups) signal(-pid, 'SIGKILL');
-    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+    removeUnlessMounted(this.folder);
   }
 
   /** Starts it as a user would before a test. It runs until `stop` or `end`. */

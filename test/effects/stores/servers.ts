@@ -1,12 +1,13 @@
 /** The real servers of `examples/connections`, each on a free port of loopback, until the test file ends. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, vi } from 'vitest';
+import { removeUnlessMounted } from '../../../io/mounts.ts';
 import { freePort } from '../../free-port.ts';
 
 export const CONNECTIONS = fileURLToPath(new URL('../../../examples/connections', import.meta.url));
@@ -17,7 +18,7 @@ export function servers() {
   const groups: number[] = [];
   afterAll(() => {
     for (const group of groups) process.kill(-group, 'SIGKILL');
-    rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
+    removeUnlessMounted(folder);
   });
 
   async function started(port: number, [program = '', ...words]: readonly string[], env: object = {}): Promise<number> {

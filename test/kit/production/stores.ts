@@ -1,12 +1,13 @@
 /** Real stores of a decision log, with what an administrator can do to them and read from them. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
 import { waitUntil, within } from '../../../io/clock.ts';
 import { procFile, signal } from '../../../io/launch/tree.ts';
+import { removeUnlessMounted } from '../../../io/mounts.ts';
 import { portOf, Servers, type StartedBy } from '../../conformance/log/servers.ts';
 import { freePort } from '../../free-port.ts';
 
@@ -171,6 +172,6 @@ export class EtcdCluster {
 
   async close(): Promise<void> {
     await Promise.all(this.nodes.map((node) => this.killNode(node)));
-    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+    removeUnlessMounted(this.folder);
   }
 }
