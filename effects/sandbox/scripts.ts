@@ -97,6 +97,7 @@ names.on('message', (query, from) => {
   names.send(query, from.port, from.address);
 });
 names.bind(53, '127.0.0.1', () => process.send({ id: 0 }));
+// A message may find the harness gone, and the processes below must still be ended.
 process.on('error', () => {});
 process.stdin.resume().on('close', () => {
   const own = fs.readlinkSync('/proc/self/ns/net');

@@ -10,6 +10,14 @@ import { reportOf } from './causes.ts';
 const { written } = tester();
 const RARE_TIMERS = fileURLToPath(new URL('rare-timers.py', import.meta.url));
 
+/** The path of a copy of the program's effects file, with one change. */
+function fileWith(program: string, old: string | RegExp, replacement: string): string {
+  const cwd = inCorpus(`effects/causes-2/${program}`);
+  const file = readFileSync(`${cwd}/effects.yaml`, 'utf8');
+  expect(file).toMatch(old);
+  return written(`${file.replace(old, replacement)}cwd: ${JSON.stringify(cwd)}`, `${program}.yaml`);
+}
+
 test.each([
   ['01', /> \d+ webhook#1 UPDATE products .* Cause webhook#1 payment.done read .* then ran .*"UPDATE products/],
   [
@@ -59,9 +67,7 @@ test.each([
   ['03', /Cause in the program \(outside any request\), POST \/messages had no effect.* to 0 \(error\) outside/],
   ['04', /Cause .* killed.* from 0 \(pending\) to 0 \(processing\)/],
 ])('the report of %s in the second batch tells what its timer has changed', async (program, told) => {
-  const cwd = inCorpus(`effects/causes-2/${program}`);
-  const file = readFileSync(`${cwd}/effects.yaml`, 'utf8').replace('app.py', `'${RARE_TIMERS}'`);
-  const withRareTimers = written(`${file}cwd: ${JSON.stringify(cwd)}`, `${program}.yaml`);
+  const withRareTimers = fileWith(program, 'app.py', `'${RARE_TIMERS}'`);
   expect(await reportOf(program, 'causes-2', withRareTimers)).toMatch(told);
 });
 
@@ -74,10 +80,8 @@ test('an event that was handled comes again after a later action', async () => {
 });
 
 test('after a pending answer, the sign that is proposed for an unknown one is what tells of a failure', async () => {
-  const cwd = inCorpus('effects/causes-2/03');
-  const file = readFileSync(`${cwd}/effects.yaml`, 'utf8').replace(/done: .*/, 'pending: { /status: queued }');
-  const { text } = await testEffects(written(`${file}cwd: ${JSON.stringify(cwd)}`, 'pending.yaml'), {
-    schedule: `${cwd}/failure.json`,
+  const { text } = await testEffects(fileWith('03', /done: .*/, 'pending: { /status: queued }'), {
+    schedule: inCorpus('effects/causes-2/03/failure.json'),
     yesSandbox: true,
   });
   expect(flat(text)).toContain('a sign such as {"/status":"error"}');
