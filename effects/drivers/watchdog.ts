@@ -26,6 +26,8 @@ export class Watchdog {
   private readonly halted: Promise<never>;
   private cancelTimer: (() => void) | undefined;
   private lastFaultEndsAt = Number.NEGATIVE_INFINITY;
+  /** Infinite while a time limit is running. */
+  private watchedUntil = Number.NEGATIVE_INFINITY;
 
   constructor(runMs: number, log: EventLog, faults: FaultPoints) {
     this.runMs = runMs;
@@ -50,16 +52,27 @@ export class Watchdog {
     const why = `${what} was ended after ${limitMs} ms: it hangs, or needs a higher "limits": { "runMs": … }`;
     const expire = () => {
       const leftMs = this.lastFaultEndsAt + limitMs - preciseTime();
-      if (leftMs > 0) this.cancelTimer = afterWaiting(leftMs, expire);
-      else if (isUnderTest && this.faults.injectedCount > 0) this.endAt({ kind: 'time', what });
+      if (leftMs > 0) {
+        this.cancelTimer = afterWaiting(leftMs, expire);
+        return;
+      }
+      this.stopWatching();
+      if (isUnderTest && this.faults.injectedCount > 0) this.endAt({ kind: 'time', what });
       else this.halt(new CouldNotRun('target', why));
     };
     this.stopWatching();
+    this.watchedUntil = Infinity;
     this.cancelTimer = afterWaiting(limitMs, expire);
   }
 
   stopWatching(): void {
     this.cancelTimer?.();
+    this.watchedUntil = preciseTime();
+  }
+
+  /** Whether a time limit has been running, a fault has lasted, or the scheduler has gone on since this `preciseTime`. */
+  wasActiveAfter(time: number): boolean {
+    return Math.max(this.watchedUntil, this.lastFaultEndsAt) > time;
   }
 
   /** Says that a fault will last for so long from now. The time limit counts only from then on. */

@@ -6,6 +6,7 @@
 
 import { Machine } from '../../harness/power/machine.ts';
 import type { Control, Cut } from '../../harness/power/supply.ts';
+import { scheduleText } from '../../harness/search/faults.ts';
 import { hasSqliteDatabase, SqliteWatch } from '../../io/power/sqlite-watch.ts';
 import { misspeltName } from '../../model/nearest-name.ts';
 import { reportBlindSpots } from '../check/blind-spots.ts';
@@ -18,11 +19,13 @@ import { driverFor } from '../drivers/index.ts';
 import { RunContext } from '../drivers/run-context.ts';
 import type { RunOptions } from '../drivers/run-options.ts';
 import { SqlitePoints } from '../drivers/sqlite-points.ts';
+import type { Watchdog } from '../drivers/watchdog.ts';
 import { reportBatches } from '../provider/batches.ts';
 import { reportIdleNames } from '../reader/idle-names.ts';
 import type { Site } from '../sandbox/site.ts';
 import { faultedPortsOf } from './ports.ts';
 import type { Run } from './run.ts';
+import type { Activity } from './stalls.ts';
 import { summaryOf } from './summary.ts';
 
 /** What a job needs to know for one run: its schedule, and the options that differ from run to run. */
@@ -64,13 +67,16 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
   followers(): Followers | undefined;
 }
 
-export class Job {
+export class Job implements Activity {
+  step = 'beginning a run';
   /** In its last run the action has succeeded, and the process was not restarted. */
   hasSucceeded = false;
   /** The power cuts of its last run. */
   cuts: readonly Cut[] = [];
   private readonly options: JobOptions;
   private deployment: Deployment | undefined;
+  /** That of its latest run. */
+  private watchdog: Watchdog | undefined;
 
   constructor(options: JobOptions) {
     this.options = options;
@@ -78,6 +84,10 @@ export class Job {
 
   get isServing(): boolean {
     return this.deployment?.isServing === true;
+  }
+
+  wasActiveAfter(time: number): boolean {
+    return this.watchdog?.wasActiveAfter(time) === true;
   }
 
   /** Runs the schedule in a new process, with a new folder and database. Undefined if the search was ended first. */
@@ -108,6 +118,7 @@ export class Job {
     const isUsable = deployment?.isServing === true && deployment.followers === this.options.followers();
     const isWatchedAsWanted = (deployment?.sqlite === undefined) === (this.options.sqlite?.supervisor === undefined);
     if (!isUsable || !isWatchedAsWanted) return undefined;
+    this.step = 'restoring the stores after a run';
     const isRestored = await deployment.restore();
     if (!isRestored) return undefined;
     const run = await this.play(deployment, part);
@@ -118,6 +129,7 @@ export class Job {
   async clear(): Promise<void> {
     const { deployment } = this;
     this.deployment = undefined;
+    this.step = 'ending a process and removing its stores';
     await deployment?.end();
   }
 
@@ -126,6 +138,8 @@ export class Job {
     const isSearchEnded = () => signal?.aborted === true;
     if (isSearchEnded()) return undefined;
     const context = new RunContext({ ...part, spec, here, watcher, deployment });
+    this.watchdog = context.watchdog;
+    this.step = `running the schedule "${scheduleText(part.schedule)}"`;
     const halt = () => context.halt();
     const transactions = new SqlitePoints(context);
     if (deployment.sqlite !== undefined) deployment.sqlite.atStep = transactions.atStep;

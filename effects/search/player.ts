@@ -9,6 +9,7 @@ import { mkdtempSync, realpathSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { FaultSchedule } from '../../harness/search/faults.ts';
+import { within } from '../../io/clock.ts';
 import { killStrays } from '../../io/launch/process.ts';
 import { Slots } from '../../kit/slots.ts';
 import { Followers } from '../clock/followers.ts';
@@ -31,6 +32,7 @@ import { isReused, Reuse } from './reuse.ts';
 import { playRoot } from './root.ts';
 import type { Run } from './run.ts';
 import { SqliteSupport } from './sqlite.ts';
+import { stallTimeOf, unlessStalled } from './stalls.ts';
 
 export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly spec: Spec;
@@ -139,8 +141,10 @@ export class EffectsPlayer {
 
   async close(): Promise<void> {
     await Promise.allSettled(this.spareJobs ?? []);
-    await Promise.all(this.idleJobs.map((job) => job.clear()));
-    await Promise.all(this.databases.map((server) => server.close()));
+    /** A database server that does not answer costs no verdict at this point. */
+    const stallMs = stallTimeOf(this.options.spec);
+    await within(Promise.all(this.idleJobs.map((job) => job.clear())), stallMs);
+    await within(Promise.all(this.databases.map((server) => server.close())), stallMs);
     for (const followers of this.clocks) followers.close();
     await Promise.all(this.sites.map((site) => site.close()));
     process.removeListener('exit', this.removeAll);
@@ -167,18 +171,19 @@ export class EffectsPlayer {
     if (this.options.signal?.aborted === true) return undefined;
     const job = this.idleJobs.pop() ?? (await (this.spareJobs?.shift() ?? this.newJob()));
     this.spareJobs ??= this.startSpareJobs();
-    try {
-      const lackedRights = this.databases[0]?.lacksRights;
-      let run =
-        this.reuse === undefined || part.root === undefined
-          ? await job.playFresh(part)
-          : await this.reuse.play(job, part, part.root, needsNewProcess);
-      /** If the database has just denied something to the harness's restricted login, the run is void, and is made again. */
-      if (this.databases[0]?.lacksRights !== lackedRights) run = await job.playFresh(part);
-      return run && (await withMissingSync(run, job, part, this.culprits));
-    } finally {
-      this.idleJobs.push(job);
-    }
+    const played = this.playOn(job, part, needsNewProcess).finally(() => this.idleJobs.push(job));
+    return unlessStalled(played, job, stallTimeOf(this.options.spec));
+  }
+
+  private async playOn(job: Job, part: Part, needsNewProcess: boolean): Promise<Run | undefined> {
+    const lackedRights = this.databases[0]?.lacksRights;
+    let run =
+      this.reuse === undefined || part.root === undefined
+        ? await job.playFresh(part)
+        : await this.reuse.play(job, part, part.root, needsNewProcess);
+    /** If the database has just denied something to the harness's restricted login, the run is void, and is made again. */
+    if (this.databases[0]?.lacksRights !== lackedRights) run = await job.playFresh(part);
+    return run && (await withMissingSync(run, job, part, this.culprits));
   }
 
   /** The run without faults mostly waits, so the sites and database servers of a search's other jobs are started meanwhile. */

@@ -1,0 +1,33 @@
+/**
+ * The watchdog limits the waits for the program. The harness also waits for its own means, such as a database server or the keeper of
+ * a namespace, and between runs too. If one of those never answers, the search must end with an error, and not wait for ever.
+ */
+import { preciseTime, within } from '../../io/clock.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Spec } from '../file/spec.ts';
+
+/** More than a database server may take to be installed and started. */
+const PATIENCE_MS = 5 * 60_000;
+
+/** A program may compute for `limits.runMs` while the harness only waits for its rest. */
+export const stallTimeOf = ({ limits }: Spec): number => limits.runMs + PATIENCE_MS;
+
+export interface Activity {
+  /** What it does at present. It continues "while it was". */
+  readonly step: string;
+  /** `time` is one of `preciseTime`. */
+  wasActiveAfter(time: number): boolean;
+}
+
+/** The result of the work. It rejects once a whole `stallMs` has passed without activity, and the caller then ends what the work uses. */
+export async function unlessStalled<T>(work: Promise<T>, activity: Activity, stallMs: number): Promise<T> {
+  const wrapped = work.then((value) => ({ value }));
+  for (;;) {
+    const began = preciseTime();
+    const result = await within(wrapped, stallMs);
+    if (result !== undefined) return result.value;
+    if (activity.wasActiveAfter(began)) continue;
+    const stall = `the harness has stood still for ${Math.round(stallMs / 1000)} s while it was ${activity.step}`;
+    throw new CouldNotRun('harness', `${stall}: check that the database server still answers, if the file has one`);
+  }
+}
