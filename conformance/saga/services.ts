@@ -292,12 +292,16 @@ export class Services {
     return !this.ledger.steps.some(isApart) || this.quiet(this.options.holdMs);
   }
 
-  /** Waits until the saga has made no call for so many real ms; false if that does not happen soon. */
+  /**
+   * Waits until the saga has made no call for so many real ms; false if that does not happen soon. Time in which the harness itself
+   * has stood still does not count, or a busy machine would end the wait at the saga's first call.
+   */
   private async quiet(ms: number): Promise<boolean> {
-    const until = preciseTime() + LONGEST_HOLD * ms;
+    let waitedMs = 0;
     for (let left = ms; left > 0; left = this.lastCall + ms - preciseTime()) {
-      if (preciseTime() > until) return false;
+      if (waitedMs > LONGEST_HOLD * ms) return false;
       await sleep(left);
+      waitedMs += left;
     }
     return true;
   }

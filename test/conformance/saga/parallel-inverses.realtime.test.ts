@@ -1,4 +1,5 @@
 /** SAGA-43 is broken only by an inverse that begins after the refusal of another one was delivered. */
+import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { SAGA } from '../../../conformance/saga/role.ts';
@@ -9,7 +10,7 @@ type Undo = (step: string) => Promise<unknown>;
 
 /** Runs the suite's trip, whose last step is refused, and undoes the two others as it is told. */
 const trip =
-  (undoBoth: (undo: Undo) => Promise<unknown>): CreateTarget =>
+  (undoBoth: (undo: Undo, url: URL) => Promise<unknown>): CreateTarget =>
   () => {
     let result: Promise<object> | undefined;
     const run = async (url: string) => {
@@ -19,7 +20,7 @@ const trip =
       };
       const done = new Map<string, object>();
       for (const step of ['flight', 'hotel', 'insurance']) done.set(step, await post(step));
-      await undoBoth((step) => post(`${step}/inverse`, done.get(step)));
+      await undoBoth((step) => post(`${step}/inverse`, done.get(step)), new URL(url));
       return { state: 'escalated', open: ['flight', 'hotel'] };
     };
     return {
@@ -43,4 +44,17 @@ test('two inverses that are sent together pass, also if the second arrives later
 
 test('an inverse that is sent after the refusal has arrived fails', async () => {
   expect(await brokenBy((undo) => undo('flight').then(() => undo('hotel')))).toEqual({ exit: 1, broken: ['SAGA-43'] });
+});
+
+test('such an inverse also fails if the harness stands still while it holds the refusal back', async () => {
+  /** The GET is read only after a standstill that is longer than any hold. */
+  const askAndStandStill = async ({ hostname, port, pathname }: URL) => {
+    const socket = connect(Number(port), hostname).resume();
+    await sleep(50);
+    socket.write(`GET ${pathname}/hotel HTTP/1.1\r\nhost: trip\r\nconnection: close\r\n\r\n`);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_000);
+  };
+  const oneByOne = (undo: Undo, url: URL) =>
+    Promise.all([undo('flight'), askAndStandStill(url)]).then(() => undo('hotel'));
+  expect(await brokenBy(oneByOne)).toEqual({ exit: 1, broken: ['SAGA-43'] });
 });
