@@ -139,7 +139,7 @@ export class Rig {
   }
 
   /** A seed does not repeat the timing of a run, so a failure must show what each party was doing. */
-  private stateOfParties(): string {
+  stateOfParties(): string {
     const stateOf = ({ name, isRunning, output }: Party) =>
       `${name} ${isRunning ? 'runs' : 'has ended'}, and printed last:\n${output.slice(-SHOWN_CHARACTERS)}`;
     return [...this.site.parties.values()].map(stateOf).join('\n');

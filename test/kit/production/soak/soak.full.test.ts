@@ -44,11 +44,8 @@ test.for(STORES)(
     const excessOfCounters = watchCounters(rig);
     const played: string[] = [];
     const story = () => `seed ${SEED}, after ${played.join('; ')}`;
-    const comesToRest = () =>
-      vi.waitFor(async () => expect(await complaints(rig), story()).toEqual([]), {
-        timeout: PATIENCE_MS,
-        interval: 500,
-      });
+    const isAtRest = async () => expect(await complaints(rig), `${story()}\n${rig.stateOfParties()}`).toEqual([]);
+    const comesToRest = () => vi.waitFor(isAtRest, { timeout: PATIENCE_MS, interval: 500 });
 
     rig.startOrders();
     await strike(rig, played);
