@@ -1,6 +1,6 @@
 /**
- * The watchdog limits the waits for the program. The harness also waits for its own means, such as a database server or the keeper of
- * a namespace, and between runs too. If one of those never answers, the search must end with an error, and not wait for ever.
+ * The watchdog limits the waits for the program. The harness also waits for helper processes, such as a database server or the keeper
+ * of a namespace, both in and between runs. If one never answers, the search must end with an error, and not wait for ever.
  */
 import { preciseTime, within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
@@ -13,9 +13,9 @@ const PATIENCE_MS = 5 * 60_000;
 export const stallTimeOf = ({ limits }: Spec): number => limits.runMs + PATIENCE_MS;
 
 export interface Activity {
-  /** What it does at present. It continues "while it was". */
+  /** What it does at present, as the error words it: "restoring the stores after a run". */
   readonly step: string;
-  /** `time` is one of `preciseTime`. */
+  /** `time` is a value that `preciseTime` has returned. */
   wasActiveAfter(time: number): boolean;
 }
 
