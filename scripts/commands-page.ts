@@ -15,7 +15,9 @@ const EXIT_CODES = `| exit code | meaning |
 
 const DRAFTS = `A draft is a version of the rules. It is named the same way everywhere: \`reference\` (the safest reading of every
 ambiguity) or \`published\` (what is printed), then \`+switch=value\` or \`+M-nn\`, as in \`reference+decision_trust=relay\` or
-\`reference+M-17\`. Or it is a file: \`./my-draft.ts\`.`;
+\`reference+M-17\`. Or it is a file: \`./my-draft.ts\`.
+
+A few mutations show only under a certain switch, and set it whatever the name says. For example, \`+M-15\` sets \`coordinator=rogue\`.`;
 
 /** In a table, a bar would end the cell. */
 const cell = (text: string): string => text.replaceAll('|', '\\|');

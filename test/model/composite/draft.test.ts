@@ -50,13 +50,18 @@ describe('the name of a draft', () => {
           const other = draft([base, ...parts.toReversed()].join('+'));
           expect(other).toEqual(one);
           expect(draft(one.name)).toEqual(one);
-          for (const [name, value] of chosen) expect(one.switches[name]).toBe(value);
+          expect(one.switches).toMatchObject({ ...Object.fromEntries(chosen), ...one.mutation?.setting });
           expect(one.mutation?.id).toBe(mutation ?? undefined);
           expect(withoutMutation(one).mutation).toBeUndefined();
           expect(withoutMutation(one).switches).toEqual(one.switches);
         },
       ),
     );
+  });
+
+  it('gives a switch the value that its mutation needs, so that `mutate` works on a draft that spells out the other', () => {
+    const mutant = draft('reference+coordinator=honest+M-15');
+    expect([mutant.name, mutant.switches.coordinator]).toEqual(['reference+M-15', 'rogue']);
   });
 
   it('leaves out a switch that is set to what the base has anyway', () => {
