@@ -9,6 +9,8 @@ test.each([
   ['one with settings before it', `DB=postgres NAME='a b; c' sh -c 'echo $PPID $DB $NAME'`, ' postgres a b; c'],
   ['one with settings by env', `env DB=postgres sh -c 'echo $PPID $DB'`, ' postgres'],
   ['one whose errors go elsewhere', `sh -c 'echo $PPID' 2>&1`],
+  ['one with a command in an argument', `sh -c 'echo $PPID $0' \\\n  "$(echo "a b")" \\\n  c`, ' a b'],
+  ['one with a comment', `sh -c 'true; echo $PPID "#"' # it's all`, ' #'],
 ])('%s takes the place of the shell', (_, command, after = '') => {
   expect(said(command)).toBe(`${process.pid}${after}\n`);
 });
@@ -27,6 +29,8 @@ test.each([
   'A=a\\ b printenv A',
   'export A=1',
   'umask',
+  "printf a # it's first\nprintf 'b'",
+  `printf %s "$(echo "it's")"; printf 'b'`,
 ])('"%s" prints what it prints in the shell', (command) => {
   const env = { ...process.env, SPACED: 'a b' };
   const [ours, plain] = [asOneProcess(command), command].map((text) => spawnSync('/bin/sh', ['-c', text], { env }));
