@@ -70,7 +70,10 @@ const { script } = fc.letrec<{ script: string; command: string; word: string }>(
 }));
 
 describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
-  const printed = (command: string): string => execFileSync(shell, ['-c', command], { cwd, encoding: 'utf8' });
+  /** If its stdin is a socket, as a pipe of Node.js is, bash may take itself for a remote shell and read `~/.bashrc`. */
+  const stdio = ['ignore', 'pipe', 'pipe'] as const;
+  const printed = (command: string): string =>
+    execFileSync(shell, ['-c', command], { cwd, encoding: 'utf8', stdio: [...stdio] });
 
   it('a command does with any value what it does with a plain word', () => {
     const law = fc.property(script, values, (command, value) => {
@@ -114,7 +117,9 @@ describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
   });
 
   it('the program still takes the place of the shell', () => {
-    const { pid, stdout } = spawnSync(shell, ['-c', filled(`A={v} sh -c 'echo $$ "$A"'`, "it's; so")]);
+    const { pid, stdout } = spawnSync(shell, ['-c', filled(`A={v} sh -c 'echo $$ "$A"'`, "it's; so")], {
+      stdio: [...stdio],
+    });
     expect(String(stdout)).toBe(`${pid} it's; so\n`);
   });
 });
