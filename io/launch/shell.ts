@@ -12,6 +12,7 @@ const QUOTED = /'[^']*'|"(?:\\.|[^"\\])*"/s;
 const COMMENT = /(?<=^|\s)#[^\n]*/;
 /** A command inside double quotes has quotes of its own, so from there on it is not known what is quoted. */
 const FROM_NESTED_COMMAND = /"(?:\\.|[^"\\])*?(?:\$\(|`).*/s;
+/** Its first group is a comment, and its second is the rest whose quoting is unknown. Any other match is quoted text. */
 const PART = new RegExp(`${ESCAPE.source}|(${COMMENT.source})|(${FROM_NESTED_COMMAND.source})|${QUOTED.source}`, 'gs');
 const REDIRECTION = /\d*[<>]&[\d-]|&>>?/g;
 /** A beginning that `exec` would not find as a program. */
@@ -20,7 +21,10 @@ const OF_THE_SHELL =
 /** One without a command in its value. As a word after `env`, it would be split at spaces, and keep its `~`. */
 const SETTING = /^\s*[a-z_]\w*=(?:\\.|'[^']*'|"(?:\\.|\{\w+\}|[^"\\({`])*"|\{\w+\}|[^\s'"\\({`<>])*[ \t]+/i;
 
-/** In doubt it says yes, because `exec` would drop all commands after the first. */
+/**
+ * `exec` would drop all commands after the first, so a separator counts unless it is known to be quoted.
+ * Two forms can still hide one: quotes that are nested in `"${…}"`, and an escaped apostrophe in bash's `$'…'`.
+ */
 function mayHaveSeveralCommands(command: string): boolean {
   const unquoted = command
     .trim()
