@@ -6,14 +6,21 @@ export { shellWord } from '../../model/shell-word.ts';
 export const VALUE = 'finality_value_';
 const ASSIGNED = new RegExp(`^(${VALUE}\\d+=('[^']*'|\\\\'|[^';\\\\])*; )+`);
 
-const ESCAPE = /\\./gs;
-const QUOTED = /'[^']*'|"(?:\\.|[^"\\])*"/s;
-/** A quote in it opens nothing. */
-const COMMENT = /(?<=^|\s)#[^\n]*/;
-/** A command inside double quotes has quotes of its own, so from there on it is not known what is quoted. */
-const FROM_NESTED_COMMAND = /"(?:\\.|[^"\\])*?(?:\$\(|`).*/s;
-/** Its first group is a comment, and its second is the rest whose quoting is unknown. Any other match is quoted text. */
-const PART = new RegExp(`${ESCAPE.source}|(${COMMENT.source})|(${FROM_NESTED_COMMAND.source})|${QUOTED.source}`, 'gs');
+const ESCAPE = /\\./s;
+const SINGLE_QUOTED = /'[^']*'/;
+/** `${PORT:-80}`, with no quoting inside, or the `${x+"$x"}` that stands for a value. */
+const PLAIN_VARIABLE = /\$\{(?:[^}'"`\\$]*|\w+\+"\$\w+")\}/;
+/** It holds only text and plain variables, so nothing in it has quotes of its own. */
+const PLAIN_DOUBLE_QUOTED = new RegExp(`"(?:${ESCAPE.source}|${PLAIN_VARIABLE.source}|\\$(?![({])|[^"\\\\$\`])*"`, 's');
+const COMMENT = /(?<!\w)#[^\n]*/;
+/** From any other double quote, from bash's `$'` and from a comment on, it is not known what is quoted. */
+const UNKNOWN_REST = new RegExp(`(?:"|\\$'|${COMMENT.source}).*`, 's');
+const QUOTED_OR_UNKNOWN = new RegExp(
+  `${ESCAPE.source}|${SINGLE_QUOTED.source}|${PLAIN_DOUBLE_QUOTED.source}|(${UNKNOWN_REST.source})`,
+  'gs',
+);
+/** A backslash in a comment escapes nothing. */
+const ESCAPE_OR_COMMENT = new RegExp(`${ESCAPE.source}|(${COMMENT.source})`, 'gs');
 const REDIRECTION = /\d*[<>]&[\d-]|&>>?/g;
 /** A beginning that `exec` would not find as a program. */
 const OF_THE_SHELL =
@@ -21,14 +28,10 @@ const OF_THE_SHELL =
 /** One without a command in its value. As a word after `env`, it would be split at spaces, and keep its `~`. */
 const SETTING = /^\s*[a-z_]\w*=(?:\\.|'[^']*'|"(?:\\.|\{\w+\}|[^"\\({`])*"|\{\w+\}|[^\s'"\\({`<>])*[ \t]+/i;
 
-/**
- * `exec` would drop all commands after the first, so a separator counts unless it is known to be quoted.
- * Two forms can still hide one: quotes that are nested in `"${…}"`, and an escaped apostrophe in bash's `$'…'`.
- */
+/** `exec` would drop all commands after the first, so a separator counts unless it is known to be quoted. */
 function mayHaveSeveralCommands(command: string): boolean {
-  const unquoted = command
-    .trim()
-    .replace(PART, (_, comment?: string, unknown?: string) => comment ?? unknown?.replace(ESCAPE, '') ?? '');
+  const withoutEscapes = (text: string): string => text.replace(ESCAPE_OR_COMMENT, '$1');
+  const unquoted = command.trim().replace(QUOTED_OR_UNKNOWN, (_, unknown: string = '') => withoutEscapes(unknown));
   return /[;&|\n]/.test(unquoted.replace(REDIRECTION, ''));
 }
 

@@ -10,6 +10,7 @@ test.each([
   ['one with settings by env', `env DB=postgres sh -c 'echo $PPID $DB'`, ' postgres'],
   ['one whose errors go elsewhere', `sh -c 'echo $PPID' 2>&1`],
   ['one with a command in an argument', `sh -c 'echo $PPID $0' \\\n  "$(echo "a b")" \\\n  c`, ' a b'],
+  ['one with a variable before a quoted script', `sh "\${NONE:--c}" 'true; echo $PPID'`],
   ['one with a comment', `sh -c 'true; echo $PPID "#"' # it's all`, ' #'],
 ])('%s takes the place of the shell', (_, command, after = '') => {
   expect(said(command)).toBe(`${process.pid}${after}\n`);
@@ -35,6 +36,16 @@ test.each([
   const env = { ...process.env, SPACED: 'a b' };
   const [ours, plain] = [asOneProcess(command), command].map((text) => spawnSync('/bin/sh', ['-c', text], { env }));
   expect([ours?.status, `${ours?.stdout}`]).toEqual([0, `${plain?.stdout}`]);
+});
+
+test.each([
+  `printf %s "\${NONE:-"it's"}"; printf 'b'`,
+  `printf %s $'it\\'s'; printf 'b'`,
+  `printf %s $(#it's\necho a); printf 'b'`,
+  `printf %s "$(echo a)" # and so on \\\nprintf 'b'`,
+])('no quoting hides the second command of %j', (command) => {
+  const { stdout } = spawnSync('bash', ['-c', asOneProcess(command)], { stdio: ['ignore', 'pipe', 'pipe'] });
+  expect(`${stdout}`).toMatch(/.b$/);
 });
 
 test('a command may begin with exec itself', () => {
