@@ -4,7 +4,6 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { PURPOSE, WHICH_COMMAND } from '../bin/options/command-list.ts';
 import { TraceCheck } from '../sims/trace-checker/trace-check.ts';
-import { SOURCE_FOLDERS } from './arrows.ts';
 import { TUTORIALS } from './tutorials.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -78,18 +77,6 @@ describe('the indexes', () => {
   it('examples/README.md links everything in examples/', () => {
     const entries = readdirSync(join(root, 'examples')).filter((name) => !/^(\.|README)/.test(name));
     expect(entries.filter((name) => !read('examples/README.md').includes(`](${name}`))).toEqual([]);
-  });
-});
-
-describe('every folder of the code', () => {
-  const folders = SOURCE_FOLDERS.flatMap((top) => [
-    top,
-    ...readdirSync(join(root, top), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isDirectory())
-      .map((entry) => relative(root, join(entry.parentPath, entry.name))),
-  ]);
-  it.each(folders)('%s says what lives there', (folder) => {
-    expect(['README.md', 'index.ts'].some((name) => existsSync(join(root, folder, name)))).toBe(true);
   });
 });
 

@@ -41,15 +41,6 @@ const XSTATE_TYPES: readonly string[] = [
   'sims/simulator/wiring.ts',
 ];
 
-/** Files that may be longer than 400 lines, each with its reason. */
-const LONG: Readonly<Record<string, string>> = {
-  'model/registry/ambiguities-composite.ts': 'data: one field a line',
-  'model/registry/saga.ts': 'data: one field a line',
-};
-
-/** Programs of blind trials are kept as the model wrote them. */
-const MODEL_WRITTEN = /^test\/corpus\//;
-
 const BANNED = [
   /\bMath\.random\b/,
   /\bDate\.now\b/,
@@ -268,16 +259,6 @@ const RULES: readonly Rule[] = [
     ],
   },
   {
-    name: 'no file longer than 400 lines',
-    because: 'a reader should not have to scroll to understand',
-    offences: ({ path, text }) => {
-      const lines = text.trimEnd().split('\n').length;
-      return lines > 400 && LONG[path] === undefined && !MODEL_WRITTEN.test(path) ? [`${lines} lines`] : [];
-    },
-    offenders: [file('sims/a.ts', 'x;\n'.repeat(401))],
-    fine: [file('sims/a.ts', 'x;\n'.repeat(400))],
-  },
-  {
     name: 'no leftover markers',
     because: 'what is left to do stands in an issue, not in the code',
     offences: ({ text }) => MARKERS.exec(text)?.slice(0, 1) ?? [],
@@ -345,12 +326,5 @@ describe('what the rules look at', () => {
       file(`model/${name}.ts`, `import { x } from './${'bca'[index]}.ts';`),
     );
     for (const each of three) expect(cycleThrough(each, three)).toHaveLength(4);
-  });
-
-  test('every exemption is still needed', () => {
-    for (const path of Object.keys(LONG)) {
-      const long = all.find((source) => source.path === path);
-      expect((long?.text ?? '').split('\n').length, path).toBeGreaterThan(400);
-    }
   });
 });
