@@ -54,6 +54,14 @@ const VERSIONS: Readonly<Record<string, Readonly<Record<string, number | string>
     'contract of saga': '0.2',
     'contract of coordinator': '0.3',
   },
+  '0.7.0': {
+    events: 4,
+    'task-failure': 2,
+    effects: 2,
+    'contract of sink': '0.3',
+    'contract of saga': '0.2',
+    'contract of coordinator': '0.3',
+  },
 };
 
 /** Formats whose version stands beside their name in a source file. */
