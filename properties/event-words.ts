@@ -1,11 +1,13 @@
 /**
- * The one wording of each observation, for a reader who does not know the drafts: what the party did or learned, without
- * the party's name. Diagrams, schedules and the lines of a trial all use it.
+ * The one wording of each observation, in the terms of its source and without the party's name. Diagrams, schedules and the
+ * lines of a trial all use it. `results/step-grammar.ts` puts the party before it.
+ *
+ * The failure files of explorations keep their words. So before you reword a case, copy it to `stored-words.ts`.
  */
 
 import { childOf, type Observation, type ObservationOf, type ObservationType } from '../model/observation.ts';
 import { delegationWords } from './delegation/steps.ts';
-import { evidenceOf } from './evidence.ts';
+import type { StepForm } from './results/step-grammar.ts';
 import { sagaWords } from './saga/words.ts';
 
 /** No party does these, so their words name none. */
@@ -13,11 +15,41 @@ export const isOfAll = ({ type, role }: Observation): boolean =>
   ENDS.has(type) || (type === 'stepped' && role === 'engine');
 const ENDS: ReadonlySet<ObservationType> = new Set(['run.ended', 'task.ended', 'protocol.ended']);
 
-export function eventWords(observation: Observation): string {
+export function formOf(observation: Observation): StepForm | undefined {
+  switch (observation.type) {
+    case 'timer.fired':
+    case 'step.timed.out':
+    case 'key.forgotten':
+      return 'event';
+    case 'revoked':
+    case 'stopped':
+    case 'effect.changed':
+      return 'fault';
+    case 'fault':
+      return Object.hasOwn(FAULTS, observation.fault) ? 'fault' : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/** The words of each observation of a trace. The reply to a write does not say what was to be written, but its request does. */
+export function traceWords(trace: readonly Observation[]): readonly string[] {
+  const attempts = new Map<string, string | undefined>();
+  return trace.map((observation) => {
+    const writer = `${observation.composite}\n${observation.party}`;
+    if (observation.type === 'log.invoked' && observation.operation === 'cas') attempts.set(writer, observation.value);
+    return wordsOf(observation, attempts.get(writer));
+  });
+}
+
+export const eventWords = (observation: Observation): string => wordsOf(observation, undefined);
+
+/** `attempted`: the value of the party's latest write, if that is known. */
+function wordsOf(observation: Observation, attempted: string | undefined): string {
   const child = childOf(observation) ?? 'a child';
   switch (observation.type) {
     case 'composite.issued':
-      return `begins ${observation.children.map((each) => each.child).join(', ')} as one act`;
+      return `begins ${observation.children.map((each) => each.child).join(', ')} as one composite`;
     case 'prepare.sent':
       return `asks ${child} to prepare`;
     case 'prepare.received':
@@ -29,19 +61,23 @@ export function eventWords(observation: Observation): string {
     case 'reserved':
       return 'reserves what it needs';
     case 'prepared':
-      return `${observation.repeat === true ? 'promises again' : 'promises'}: it answers PREPARED`;
+      return observation.repeat === true ? 'answers PREPARED again' : 'answers PREPARED';
     case 'rejected':
-      return `refuses: it answers REJECTED (${observation.code})`;
+      return `answers REJECTED (${observation.code})`;
     case 'tombstone':
       return `will never prepare, because the log holds ${observation.value}`;
     case 'vote.received':
-      return `hears from ${child}: ${observation.vote}${observation.code === undefined ? '' : ` (${observation.code})`}`;
+      return `receives ${observation.vote}${observation.code === undefined ? '' : ` (${observation.code})`} from ${child}`;
     case 'log.invoked':
-      return observation.operation === 'read' ? 'reads the log' : `tries to write ${observation.value ?? 'a decision'}`;
+      return observation.operation === 'read'
+        ? 'tries to read the log'
+        : `tries to write ${observation.value ?? 'a decision'}`;
     case 'log.effective':
-      return observation.value === 'EMPTY' ? 'holds nothing any more' : `holds ${observation.value} from now on`;
+      return observation.value === 'EMPTY'
+        ? 'forgets its decision, and is EMPTY again'
+        : `records ${observation.value}`;
     case 'log.answered':
-      return answerWords(observation);
+      return answerWords(observation, attempted);
     case 'certificate.accepted':
       return `accepts a proof that the log holds ${observation.value}`;
     case 'decision.sent':
@@ -51,25 +87,23 @@ export function eventWords(observation: Observation): string {
     case 'timer.armed':
       return `starts its timer "${observation.timer}"`;
     case 'timer.fired':
-      return TIMES[observation.timer] ?? `comes to the end of its timer "${observation.timer}"`;
+      return TIMERS.get(observation.timer) ?? `timer "${observation.timer}" expires`;
     case 'held':
-      return 'cannot reach the log, and keeps its reservation until it can (HOLD)';
+      return 'enters HOLD: it cannot reach the log, and keeps its reservation';
     case 'hold.left':
-      return 'no longer waits for the log (end of HOLD)';
+      return 'leaves HOLD';
     case 'posted':
-      return observation.changed === true
-        ? 'POSTS something else than it has prepared'
-        : 'POSTS: its part is real (EFFECTUATED)';
+      return observation.changed === true ? 'POSTS something else than it has prepared' : 'POSTS (EFFECTUATED)';
     case 'released':
-      return 'RELEASES: it says that its reservation is given back';
+      return 'RELEASES (reports RELEASED)';
     case 'dropped':
       return 'no longer has its reservation';
     case 'cannot.post':
-      return 'proves that it can never post';
+      return 'declares that it cannot post';
     case 'declared':
-      return `takes the act for ${observation.state} without asking the log`;
+      return `declares the composite ${observation.state} without asking the log`;
     case 'receipt':
-      return `reports on the whole act: ${observation.state}${observation.code === undefined ? '' : ` (${observation.code})`}`;
+      return `reports the composite as ${observation.state}${observation.code === undefined ? '' : ` (${observation.code})`}`;
     case 'child.receipt':
       return `reports: ${observation.state}`;
     case 'alert':
@@ -96,7 +130,7 @@ export function eventWords(observation: Observation): string {
     case 'task.delegated':
       return `delegates a task (${observation.taskClass})`;
     case 'status.received':
-      return `hears that the task is ${observation.status}${observation.recorded ? '' : ', and keeps its record as it is'}`;
+      return `learns that the task is ${observation.status}${observation.recorded ? '' : ', and keeps its record as it is'}`;
     case 'obligation':
       return OBLIGATIONS[observation.state];
     case 'run.ended':
@@ -113,21 +147,21 @@ export function eventWords(observation: Observation): string {
         ? `tries ${observation.value}`
         : `${observation.value}s ${child} by hand`;
     case 'revoked':
-      return childOf(observation) === undefined ? 'sees EH_C revoked' : `sees the handle of ${child} revoked`;
+      return childOf(observation) === undefined ? 'has its handle EH_C revoked' : 'has its handle revoked';
     case 'stopped':
-      return `sees ${child} stopped by law`;
+      return 'is forbidden to post, for example by a frozen account';
     case 'posting':
       return 'records that it is about to post';
     case 'effect.changed':
       return 'has its pending effect altered';
     case 'compensation.issued':
-      return `issues C' ${observation.attempt} for ${child}`;
+      return `issues compensation ${observation.attempt} for ${child}`;
     case 'compensation.posted':
       return observation.through === 'fresh'
-        ? "REVERSES under C'"
+        ? 'REVERSES its post under a new handle'
         : `REVERSES through the ${observation.through} handle`;
     case 'compensation.answered':
-      return `answers C' ${observation.attempt} ${observation.outcome}`;
+      return `answers compensation ${observation.attempt}: ${observation.outcome}`;
     case 'stepped':
       return observation.text;
     default:
@@ -135,44 +169,43 @@ export function eventWords(observation: Observation): string {
   }
 }
 
-function answerWords(observation: ObservationOf<'log.answered'>): string {
-  const { operation, outcome, value } = observation;
+function answerWords({ operation, outcome, value }: ObservationOf<'log.answered'>, attempted = 'to the log'): string {
   switch (outcome) {
     case 'won':
-      return `has written ${value ?? 'its decision'}`;
+      return `writes ${value ?? attempted}: won`;
     case 'refused':
-      return `is too late to write: the log holds ${evidenceOf(observation) ?? value ?? 'something'}`;
+      return `writes ${attempted}: lost, the log holds ${value ?? 'a decision'}`;
     case 'refused_no_value':
-      return 'is too late to write, and does not learn what the log holds';
+      return `writes ${attempted}: lost, and the reply does not say what the log holds`;
     case 'refused_handle':
-      return 'may not write, because the handle of the act is revoked';
+      return `writes ${attempted}: refused, because EH_C is revoked`;
     case 'unknown':
-      return operation === 'read' ? 'gets no answer from the log' : 'does not learn whether the log took its write';
+      return operation === 'read' ? 'reads the log: no reply' : `writes ${attempted}: no reply`;
     case 'value':
-      return value === 'EMPTY' ? 'hears that nothing was decided when it asked' : `reads ${value ?? 'the log'}`;
+      return value === undefined ? 'reads the log' : `reads the log: ${value}`;
   }
 }
 
-const TIMES: Readonly<Record<string, string>> = {
-  reservation: 'has kept its reservation as long as it promised',
-  retry: 'tries again after a pause',
-  deadline: 'has waited until its deadline',
-  resend: 'repeats what was not answered',
-  redrive: 'repeats the decision to those that have not confirmed it',
-  hold_limit: 'has waited for the log as long as it may',
-  provider: 'has a provider that ends the reservation by itself now',
-};
+const TIMERS: ReadonlyMap<string, string> = new Map([
+  ['reservation', 'reservation timer expires'],
+  ['retry', 'retry timer expires'],
+  ['deadline', 'deadline expires'],
+  ['resend', 'resend timer expires'],
+  ['redrive', 're-drive timer expires'],
+  ['hold_limit', 'maximum HOLD duration expires'],
+  ['provider', 'authorization expires at its provider'],
+]);
 
 /** Such a text continues the name of its party. */
 const PREDICATE = /^(?:is|has|will|waits|does|answers|expires|calls|gets)\b/;
 
 const FAULTS: Readonly<Record<string, string>> = {
   'cut off from the other parties': 'is CUT OFF from the other parties',
-  'message lost': 'has a message that gets LOST on its way',
-  'message repeated': 'has a message that arrives twice',
-  'reply lost after the write': 'LOSES the answer of the log',
+  'message lost': 'has a message LOST on its way',
+  'message repeated': 'has a message delivered twice',
+  'reply lost after the write': 'LOSES the reply of the log',
   'log gone for good': 'can never reach the log again',
-  'clock skewed': 'has a clock that goes wrong',
+  'clock skewed': 'has a skewed clock',
 };
 
 const OBLIGATIONS: Readonly<Record<ObservationOf<'obligation'>['state'], string>> = {

@@ -1,25 +1,28 @@
 /** A trace in whole sentences: its schedule, and the two observations that show a violation. */
 
 import { childOf, type Observation } from '../model/observation.ts';
-import { eventWords, isOfAll } from './event-words.ts';
+import { eventWords, formOf, isOfAll, traceWords } from './event-words.ts';
 import { halvesOf } from './other-half.ts';
 import type { Property } from './property.ts';
 import { arrowOf, registrySteps } from './registry-steps.ts';
 import type { ScheduleStep } from './results/result.ts';
+import { stepText } from './results/step-grammar.ts';
 
 /** `isAmongSeveral`: other acts run beside this one, so the party is named with its own. */
-export function sentence(observation: Observation, isAmongSeveral = false): string {
-  if (isOfAll(observation)) return eventWords(observation);
-  const by = observation.party === 'engine' ? (childOf(observation) ?? 'the coordinator') : observation.party;
-  return `${by}${isAmongSeveral ? ` in ${observation.composite}` : ''} ${eventWords(observation)}`;
+export function sentence(observation: Observation, isAmongSeveral = false, words = eventWords(observation)): string {
+  if (isOfAll(observation)) return words;
+  const by = observation.party === 'engine' ? (childOf(observation) ?? 'coordinator') : observation.party;
+  return stepText(isAmongSeveral ? `${by} in ${observation.composite}` : by, words, formOf(observation));
 }
 
 /** One line for each registry step. */
-export const scheduleOf = (trace: readonly Observation[], isAmongSeveral = false): readonly ScheduleStep[] =>
-  registrySteps(trace).map((step) => {
+export function scheduleOf(trace: readonly Observation[], isAmongSeveral = false): readonly ScheduleStep[] {
+  const words = traceWords(trace);
+  return registrySteps(trace).map((step) => {
     const observation = trace[step] as Observation;
-    return { text: sentence(observation, isAmongSeveral), ...arrowOf(observation) };
+    return { text: sentence(observation, isAmongSeveral, words[step]), ...arrowOf(observation) };
   });
+}
 
 /** What a party does within a step, and what a rule may be about. */
 const OUTCOMES: readonly Observation['type'][] = ['posted', 'released', 'dropped'];
@@ -36,7 +39,8 @@ function isToldBy(written: Observation, next: Observation | undefined): boolean 
  */
 export function scheduleWithOutcomes(trace: readonly Observation[]): readonly ScheduleStep[] {
   const steps = registrySteps(trace);
-  const texts = steps.map((step) => [sentence(trace[step] as Observation)]);
+  const schedule = scheduleOf(trace);
+  const texts = schedule.map(({ text }) => [text]);
   for (const [index, observation] of trace.entries()) {
     if (steps.includes(index)) continue;
     const place = steps.findLastIndex((step) => step < index);
@@ -49,7 +53,7 @@ export function scheduleWithOutcomes(trace: readonly Observation[]): readonly Sc
       observation.type === 'dropped' && trace.slice(steps[place], index + 2).some(isReleaseBy(observation.party));
     if (OUTCOMES.includes(observation.type) && !isSaidAlready) texts[place]?.push(sentence(observation));
   }
-  return scheduleOf(trace).map((step, place) => ({ ...step, text: (texts[place] as string[]).join('; ') }));
+  return schedule.map((step, place) => ({ ...step, text: (texts[place] as string[]).join('; ') }));
 }
 
 const isReleaseBy =

@@ -7,7 +7,7 @@ import type { Role } from '../model/names.ts';
 import { childOf, type Observation, type ObservationType } from '../model/observation.ts';
 import { reasonInTrace } from './composite/reasons.ts';
 import { callEndedBy, isNote, kindOf } from './event-kinds.ts';
-import { eventWords, isOfAll } from './event-words.ts';
+import { formOf, isOfAll, traceWords } from './event-words.ts';
 import { CompositeJudge } from './judge.ts';
 import { halvesOf } from './other-half.ts';
 import type { Judgement, Property } from './property.ts';
@@ -53,8 +53,33 @@ export function violationTimeline(
   { property, ...options }: Omit<TimelineOptions, 'witnesses'> & { readonly property: Property | undefined },
 ): Timeline {
   const shown = trace.filter(({ composite }) => composite === trace.at(-1)?.composite);
-  return timelineOf(shown, { ...options, witnesses: halvesOf(property, shown) });
+  const timeline = timelineOf(shown, { ...options, witnesses: halvesOf(property, shown) });
+  return { ...timeline, events: timeline.events.map((event, place) => inContext(event, shown, place)) };
 }
+
+/**
+ * A write that wins and a release are two observations each, and one step for a reader. The read that a party acts on is a
+ * step too: without it, a child would seem to post on its timer.
+ */
+function inContext(event: TimelineEvent, trace: readonly Observation[], place: number): TimelineEvent {
+  const [before, own, next] = [trace[place - 1], trace[place], trace[place + 1]];
+  if (isRelease(before, own)) return { ...event, text: 'RELEASES its reservation' };
+  const isWinningWrite =
+    own?.type === 'log.effective' &&
+    next?.type === 'log.answered' &&
+    next.outcome === 'won' &&
+    next.value === own.value;
+  if (isWinningWrite || isRelease(own, next)) return { ...event, isImplied: true };
+  const isActedOn = next !== undefined && next.party === own?.party && FOLLOWS_A_READ.has(next.type);
+  if (own?.type !== 'log.answered' || !isActedOn) return event;
+  const { isDetail: _, ...step } = event;
+  return step;
+}
+
+const FOLLOWS_A_READ: ReadonlySet<ObservationType> = new Set(['posting', 'posted', 'released', 'hold.left']);
+
+const isRelease = (first: Observation | undefined, second: Observation | undefined): boolean =>
+  first?.type === 'released' && second?.type === 'dropped' && first.party === second.party;
 
 /** `trace`: the observations of one composite, in order. */
 export function timelineOf(trace: readonly Observation[], options: TimelineOptions): Timeline {
@@ -65,6 +90,7 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
   const chartsByParty = parties.map(({ name }) => machines?.chartOf(name));
   const charts = [...new Set(chartsByParty)].filter((each) => each !== undefined);
   const steps = new Set(registrySteps(trace));
+  const words = traceWords(trace);
   const places = new Map(trace.map(({ seq }, place) => [seq, place]));
   const judge = new CompositeJudge(properties, judgement);
   const verdicts = new Map<number, PropertyVerdict>();
@@ -80,6 +106,7 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
       verdicts.set(property, verdict);
       return [[property, verdict]];
     });
+    const form = formOf(observation);
     const { to } = arrowOf(observation);
     const cause = observation.cause === undefined ? undefined : places.get(observation.cause);
     const missedBy = observation.type === 'stepped' ? partyAt(observation.lostTo ?? '') : -1;
@@ -98,7 +125,8 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
       at: clock === 'steps' ? place : observation.at,
       party: partyAt(nameOf(observation)),
       kind: kindOf(observation, { isReaction, next: trace[place + 1] }),
-      text: `${eventWords(observation)}${reason === undefined ? '' : ` (${reason})`}`,
+      text: `${words[place]}${reason === undefined ? '' : ` (${reason})`}`,
+      ...(form === undefined ? {} : { form }),
       ...(cause === undefined ? {} : { cause }),
       ...(isAccess && to !== null && partyAt(to) >= 0 ? { with: partyAt(to) } : {}),
       ...(missedBy < 0 ? {} : { with: missedBy, isLost: true }),

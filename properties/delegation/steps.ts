@@ -88,7 +88,7 @@ export function delegationWords(observation: Observation): string | undefined {
     case 'cancel.sent':
       return 'CANCELS the task';
     case 'cancel.refused':
-      return observation.role === 'delegator' ? 'hears that the task is not cancelable' : 'answers: not cancelable';
+      return observation.role === 'delegator' ? 'learns that the task is not cancelable' : 'answers: not cancelable';
     case 'task.status':
       return `ends the task: ${observation.status}`;
     case 'late.success':
@@ -115,7 +115,7 @@ export function delegationWords(observation: Observation): string | undefined {
       return `${accepted ? 'ACCEPTS' : 'refuses'} ${what}`;
     }
     case 'writeoff.decided':
-      return 'hears from a person that the compensation is written off';
+      return 'learns from a person that the compensation is written off';
     case 'budget.released':
       return 'FREES the budget';
     case 'release.refused':

@@ -28,6 +28,10 @@ const timelineEventSchema = z.object({
   party: index.describe('Index of the party that did it, or that noticed it.'),
   kind: z.enum(TIMELINE_EVENT_KINDS),
   text: text.describe('What the party did, without its name.'),
+  form: z
+    .enum(['event', 'fault'])
+    .optional()
+    .describe('The party does not act: the text is an event at it, or a fault that it suffers.'),
   cause: index.optional().describe('Index of the event that led to it. An arrow if that is an event of another party.'),
   with: index
     .optional()
@@ -48,6 +52,7 @@ const timelineEventSchema = z.object({
   wrote: text.optional().describe('The value that the party learns it has written to the log.'),
   read: text.optional().describe('The decision that the party has read in the log.'),
   isDetail: z.literal(true).optional().describe('It is no registry step, so a short schedule leaves it out.'),
+  isImplied: z.literal(true).optional().describe('The next event says this too, so a short schedule leaves it out.'),
   states: z
     .array(z.tuple([index, text]))
     .max(10_000)

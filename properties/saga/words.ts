@@ -58,9 +58,9 @@ export function sagaWords(observation: Observation): string | undefined {
     case 'step.answered':
       return `${answers} ${step}: ${answerWords(observation)}`;
     case 'key.forgotten':
-      return `reaches the time at which the key ${observation.key} is FORGOTTEN`;
+      return `key ${observation.key} expires, and is FORGOTTEN`;
     case 'step.timed.out':
-      return `hears nothing of ${step} in time`;
+      return `call of ${step} times out`;
     case 'step.committed':
       return observation.isPart === true ? `COMMITS a part of ${step}, and never the rest` : `COMMITS ${step}`;
     case 'step.resolved':

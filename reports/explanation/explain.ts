@@ -1,5 +1,6 @@
 /** The evidence of one failure as an explanation: harm, steps, cause, fix, and the command that replays it. */
 import type { RuleReason } from '../../properties/results/reasons/index.ts';
+import { stepText } from '../../properties/results/step-grammar.ts';
 import type { Evidence } from '../check.ts';
 import { withProvider } from '../html/page/provider.ts';
 import { wrapped } from '../text/layout.ts';
@@ -181,13 +182,18 @@ function seenIn(lines: readonly string[], rule: string, broken: readonly string[
 function rightStep({ timeline }: Evidence): Explanation['notes'] {
   if (timeline?.parting === undefined) return [];
   const { draft, event, instead, isMissing } = timeline.parting;
-  const number = stepNumbers(timeline).get(event);
   const wrong = timeline.events[event];
-  const step =
-    number === undefined ? `"${timeline.parties[wrong?.party ?? -1]?.name} ${wrong?.text}"` : `step ${number}`;
+  const numbers = stepNumbers(timeline);
+  const number = numbers.get(event) ?? (wrong?.isImplied === true ? numbers.get(event + 1) : undefined);
+  const party = timeline.parties[wrong?.party ?? -1]?.name ?? '';
+  const step = number === undefined ? `"${stepText(party, wrong?.text ?? '', wrong?.form)}"` : `step ${number}`;
   const right =
     instead === null
       ? `${step} does not happen`
       : `${isMissing === true ? 'after' : 'in place of'} ${step}, ${instead.party} ${instead.text}`;
   return [{ label: 'Right', text: `under the draft ${draft} the same schedule is safe: ${right}` }];
 }
+
+/** The worst harm that follows from these rules alone. */
+export const harmOfRules = (broken: readonly string[]): string | undefined =>
+  HARMS.find(({ rules, codes }) => codes === undefined && rules.some((each) => broken.includes(each)))?.harm;

@@ -4,5 +4,5 @@
  * `tally.ts` counts. All of it is a pure function of checks, so a stored run is explained like a new one.
  */
 export { type Cause, causesOf, inCauseOrder, isExplained } from './causes.ts';
-export { type Explanation, explain } from './explain.ts';
+export { type Explanation, explain, harmOfRules } from './explain.ts';
 export { countedChecks, OUTCOMES, type Outcome, outcomeOf, summedClauses, tallyOf, tallyText } from './tally.ts';

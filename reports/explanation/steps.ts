@@ -1,4 +1,6 @@
 /** The steps of a failure, numbered once for all formats, and the few of them that did the harm. */
+
+import { stepText } from '../../properties/results/step-grammar.ts';
 import type { Timeline, TimelineEvent } from '../../properties/results/timeline.ts';
 import type { Evidence } from '../check.ts';
 import { mainEvents } from '../html/figure/shown.ts';
@@ -47,12 +49,12 @@ export function stepsOf({ timeline, schedule }: Evidence): readonly Step[] {
   const nameOf = (party: number | undefined): string | null => timeline.parties[party ?? -1]?.name ?? null;
   const steps: Step[] = [];
   for (const [index, number] of stepNumbers(timeline)) {
-    const { seq, party, text, kind, isOfAll, isClaim, with: other } = timeline.events[index] as TimelineEvent;
+    const { seq, party, text, form, kind, isOfAll, isClaim, with: other } = timeline.events[index] as TimelineEvent;
     const from = nameOf(party) ?? '';
     const isMarked = timeline.witnesses.includes(index);
     const isReal = (kind === 'effect' && isClaim !== true) || kind === 'crash';
     const call = steps[number - 1];
-    const whole = isOfAll === true || text.startsWith(`${from} `) ? text : `${from} ${text}`;
+    const whole = isOfAll === true || text.startsWith(`${from} `) ? text : stepText(from, text, form);
     steps[number - 1] =
       call === undefined
         ? { number, text: whole, from, to: nameOf(other), kind, isMarked, isReal, events: [seq] }
@@ -102,7 +104,7 @@ export function keySteps(
   if (steps.reduce((sum, step) => sum + sizeOf(step), 0) <= room) return steps;
   const marked = steps.filter(({ isMarked }) => isMarked);
   const mentions = (party: string, among: readonly Step[]): number =>
-    among.filter(({ text }) => ` ${text} `.includes(` ${party} `)).length;
+    among.filter(({ text }) => ` ${text} `.includes(` ${party} `) || text.startsWith(`${party}: `)).length;
   const acts = (party: string): number => marked.filter(({ from }) => from === party).length;
   const [subject = marked.at(-1)?.from] = [...new Set(steps.map(({ from }) => from))]
     .filter((party) => mentions(party, marked) > 0)

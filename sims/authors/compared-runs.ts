@@ -5,6 +5,7 @@
 
 import type { Draft } from '../../model/composite/draft.ts';
 import type { Observation } from '../../model/observation.ts';
+import { traceWords } from '../../properties/event-words.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { PROPERTIES, property } from '../../properties/registry.ts';
 import { arrowOf, registrySteps } from '../../properties/registry-steps.ts';
@@ -122,7 +123,8 @@ function scheduleOf(id: PropertyId, falls: 0 | 1, here: Run, cut: readonly Obser
 /** A repeated step is shown once, because a composite that never closes is driven until the run ends. */
 function told(trace: readonly Observation[], indexes: readonly number[]): readonly ScheduleStep[] {
   const steps = indexes.flatMap((index) => trace[index] ?? []);
-  const texts = steps.map((each) => sentence(each));
+  const words = traceWords(trace);
+  const texts = steps.map((each, place) => sentence(each, false, words[indexes[place] as number]));
   return steps.flatMap((step, index) => {
     if (texts[index - 1] === texts[index]) return [];
     const next = texts.findIndex((text, later) => later > index && text !== texts[index]);

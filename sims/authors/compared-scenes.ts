@@ -4,6 +4,7 @@ import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
 import type { Observation } from '../../model/observation.ts';
 import { withCauses } from '../../properties/derived-causes.ts';
+import { traceWords } from '../../properties/event-words.ts';
 import type { Property, PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
@@ -161,5 +162,6 @@ function tellingSchedule(
 function inWords(trace: readonly Observation[], from: number): readonly string[] {
   const steps = registrySteps(trace).flatMap((index) => (index < from ? [] : (trace[index] ?? [])));
   const last = trace.length > from ? trace.slice(-1) : [];
-  return (steps.length > 0 ? steps : last).map((each) => sentence(each));
+  const words = traceWords(trace);
+  return (steps.length > 0 ? steps : last).map((each) => sentence(each, false, words[trace.indexOf(each)]));
 }

@@ -1,8 +1,8 @@
 /** One schedule of a space, taken step by step, with its trace and what it violates. */
 
 import type { Observation } from '../../model/observation.ts';
-import { eventWords } from '../../properties/event-words.ts';
 import type { PropertyId } from '../../properties/property.ts';
+import { storedWords } from '../../properties/stored-words.ts';
 import type { TakenStep } from '../model-checker/saved-walk.ts';
 import type { CachedClaim } from './conditions.ts';
 import { stamped } from './narration.ts';
@@ -173,7 +173,7 @@ export class Walk {
   taken(): readonly TakenStep[] {
     return this.steps.map(({ step, from, to }) => {
       const lines = this.trace.slice(from, to);
-      const shows = lines.map((each) => `${each.role === 'engine' ? '' : `${each.party}: `}${eventWords(each)}`);
+      const shows = lines.map((each) => `${each.role === 'engine' ? '' : `${each.party}: `}${storedWords(each)}`);
       return { step: step.name, child: null, shows: shows.join('; ').slice(0, 4_000) };
     });
   }

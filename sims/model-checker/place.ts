@@ -13,7 +13,7 @@ import { GoodEnds } from './good-ends.ts';
 import { judgedWalk } from './judged-walk.ts';
 import type { Link } from './link.ts';
 import { lostAlong } from './no-return.ts';
-import { stepName, stepParts } from './step-words.ts';
+import { observationsOf, stepName, stepParts, stepWords } from './step-words.ts';
 import type { Successor } from './successors.ts';
 import { Walks } from './walk.ts';
 import { pathTimeline } from './way-timeline.ts';
@@ -41,8 +41,9 @@ export class Places {
     const violated = steps.reduce((bits, step) => bits | step.violated, NO_PROPERTIES);
     this.ends.allow(MOST_STEPS);
     const named = (text: string) => withNames(text, system.names);
+    const trace = steps.flatMap((step) => observationsOf(scene, step));
     const namedParts = (step: Successor): ReturnType<typeof stepParts> => {
-      const { party, lead, follows, accessesLog } = stepParts(scene, step);
+      const { party, lead, follows, accessesLog } = stepParts(scene, step, trace);
       return { party: party && named(party), lead: named(lead), follows: named(follows), accessesLog };
     };
     const isLost = (violated & scene.required) !== NO_PROPERTIES;
@@ -53,9 +54,9 @@ export class Places {
       timeline: this.timelineOf(steps),
       violated: this.named(violated),
       goodEnd: isLost ? 'lost' : inWords(this.ends.isOpen(state)),
-      next: this.walks.choicesAt(state).map(({ step, words }) => ({
+      next: this.walks.choicesAt(state).map(({ step }) => ({
         step: named(stepName(step, scene.nameOf)),
-        text: named(words),
+        text: named(stepWords(scene, step, trace)),
         ...namedParts(step),
         isDelivery: step.delivers !== 0,
         isMishap: step.fault || scene.isLuck(step),

@@ -7,7 +7,7 @@ import { actDigest } from '../../model/composite/digest.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import type { Explorable } from './explorable.ts';
 import { judgedWalk } from './judged-walk.ts';
-import { stepWords } from './step-words.ts';
+import { storedStepWords } from './step-words.ts';
 import type { Successor } from './successors.ts';
 
 export const WALK_FORMAT = { format: 'composite-finality/explored-failure', version: 1 } as const;
@@ -42,7 +42,7 @@ export function savedWalk(explorable: Explorable, steps: readonly Successor[]): 
   const schedule = steps.slice(0, stepOf(first.at) + 1).map((step) => ({
     step: step.name,
     child: step.child === null ? null : scene.nameOf(step.child),
-    shows: stepWords(scene, step),
+    shows: storedStepWords(scene, step),
   }));
   const content = { draft: system.name, property: first.property, setting, schedule };
   const digest = actDigest(content).slice('sha256:'.length, 'sha256:'.length + 10);

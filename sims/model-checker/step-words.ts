@@ -1,7 +1,9 @@
 /** A step of an exploration in words. */
 import type { Observation } from '../../model/observation.ts';
 import type { NextStep } from '../../properties/results/exploration.ts';
-import { stepInWords } from '../../properties/step-in-words.ts';
+import { stepText } from '../../properties/results/step-grammar.ts';
+import { stepInWords, toldOf } from '../../properties/step-in-words.ts';
+import { storedWords } from '../../properties/stored-words.ts';
 import type { Scene } from './scene.ts';
 import type { Successor } from './successors.ts';
 
@@ -17,24 +19,37 @@ export function observationsOf(
 }
 
 /** What the party does whose step it is; what happens to it if it says nothing. */
-export function stepWords(scene: Pick<Scene, 'rows' | 'nameOf'>, step: Successor): string {
-  const words = stepInWords(observationsOf(scene, step));
+export function stepWords(
+  scene: Pick<Scene, 'rows' | 'nameOf'>,
+  step: Successor,
+  before?: readonly Observation[],
+): string {
+  const words = stepInWords(observationsOf(scene, step), before);
   if (words === undefined || words.role === 'engine') return stepName(step, scene.nameOf);
-  return `${words.party}: ${words.text}`;
+  return stepText(words.party, words.text, words.form);
+}
+
+/** The same as a failure file has it. */
+export function storedStepWords(scene: Pick<Scene, 'rows' | 'nameOf'>, step: Successor): string {
+  const told = toldOf(observationsOf(scene, step));
+  const [first] = told;
+  if (first === undefined || first.role === 'engine') return stepName(step, scene.nameOf);
+  return `${first.party}: ${[...new Set(told.map(storedWords))].join(', ')}`;
 }
 
 /** The parts of `stepWords`, for a page that lays them out. */
 export function stepParts(
   scene: Pick<Scene, 'rows' | 'nameOf'>,
   step: Successor,
+  before: readonly Observation[],
 ): Pick<NextStep, 'party' | 'lead' | 'follows' | 'accessesLog'> {
   const observations = observationsOf(scene, step);
   const accessesLog = observations.some(({ type }) => type === 'log.invoked' || type === 'log.answered');
-  const words = stepInWords(observations);
+  const words = stepInWords(observations, before);
   if (words === undefined || words.role === 'engine')
     return { party: partyOfSilentStep(scene, step), lead: stepName(step, scene.nameOf), follows: '', accessesLog };
   const [first = '', ...rest] = words.phrases;
-  return { party: words.party, lead: rest.length > 0 ? `${first},` : first, follows: rest.join(', '), accessesLog };
+  return { party: words.party, lead: rest.length > 0 ? `${first};` : first, follows: rest.join('; '), accessesLog };
 }
 
 function partyOfSilentStep({ rows, nameOf }: Pick<Scene, 'rows' | 'nameOf'>, { name, child }: Successor): string {

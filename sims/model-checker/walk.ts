@@ -3,10 +3,10 @@
  * machine nor on which places were visited before, so the number of a step means the same everywhere.
  */
 import type { Scene } from './scene.ts';
-import { stepWords } from './step-words.ts';
+import { storedStepWords } from './step-words.ts';
 import { type Successor, Successors } from './successors.ts';
 
-/** A step that is possible, in words. */
+/** A step that is possible, in the words of a failure file. */
 export interface Choice {
   readonly step: Successor;
   readonly words: string;
@@ -26,7 +26,7 @@ export class Walks {
   }
 
   choicesAt(state: Int32Array): readonly Choice[] {
-    const choices = this.successors.of(state).map((step) => ({ step, words: stepWords(this.scene, step) }));
+    const choices = this.successors.of(state).map((step) => ({ step, words: storedStepWords(this.scene, step) }));
     return choices.toSorted(
       (a, b) =>
         (a.step.child ?? -1) - (b.step.child ?? -1) || compare(a.step.name, b.step.name) || compare(a.words, b.words),

@@ -39,7 +39,8 @@ function partedFrom<Act, Scenario extends AnyScenario>(
   const seq = isMissing ? at - 1 : at;
   const event = events.findIndex((each) => each.seq === seq);
   if (event < 0) return undefined;
-  const does = there > here ? undefined : stepInWords(other.trace.slice(at, other.steps[there]?.to));
+  const does =
+    there > here ? undefined : stepInWords(other.trace.slice(at, other.steps[there]?.to), other.trace.slice(0, at));
   return {
     draft: original.name,
     event,

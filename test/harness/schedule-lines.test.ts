@@ -16,10 +16,10 @@ const seen = (at: number, composite: string, body: object): Observation =>
 const texts = (trace: readonly Observation[]) => scheduleLines(trace, SINK_TELLING).map(({ text }) => text);
 
 test('children of one name are told apart by their composites, and only then', () => {
-  expect(texts([seen(0, '1', { type: 'posted' })])).toEqual(['at 0 ms pay POSTS: its part is real (EFFECTUATED)']);
+  expect(texts([seen(0, '1', { type: 'posted' })])).toEqual(['at 0 ms pay POSTS (EFFECTUATED)']);
   expect(texts([seen(0, '1', { type: 'posted' }), seen(5, '2', { type: 'posted' })])).toEqual([
-    'at 0 ms pay in composite-1 POSTS: its part is real (EFFECTUATED)',
-    'at 5 ms pay in composite-2 POSTS: its part is real (EFFECTUATED)',
+    'at 0 ms pay in composite-1 POSTS (EFFECTUATED)',
+    'at 5 ms pay in composite-2 POSTS (EFFECTUATED)',
   ]);
 });
 
@@ -29,7 +29,7 @@ test('what repeats is told once, with how often', () => {
     seen(round, '1', { type: 'log.invoked', operation: 'cas', value: 'COMMIT' }),
   ]).flat();
   expect(texts([...asks, seen(1_000, '1', { type: 'held' })])).toEqual([
-    'at 0 ms pay hears that nothing was decided when it asked',
+    'at 0 ms pay reads the log: EMPTY',
     'at 0 ms pay tries to write COMMIT: the log refuses, a sink may only write ABORT',
     'the last 2 lines 999 times more, until 999 ms',
     'at 1000 ms pay enters HOLD',

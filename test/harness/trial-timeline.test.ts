@@ -66,8 +66,8 @@ describe('a case in which only a check fails', () => {
     const cas: Line = ['1', { type: 'log.invoked', operation: 'cas', value: 'COMMIT' }];
     const texts = drawn(...promised('1'), cas).events.flatMap(({ text, isDetail }) => (isDetail ? [] : [text]));
     expect(texts).toEqual([
-      'hears that nothing was decided when it asked',
-      'promises: it answers PREPARED',
+      'reads the log: EMPTY',
+      'answers PREPARED',
       'tries to write COMMIT: the log refuses, a sink may only write ABORT',
     ]);
   });
@@ -84,7 +84,7 @@ describe('a case in which only a check fails', () => {
     );
     expect(witnesses).toEqual([3]);
     expect(events.slice(2, 4).map(({ party, text }) => [parties[party]?.name, text])).toEqual([
-      ['pay in composite-1', 'promises: it answers PREPARED'],
+      ['pay in composite-1', 'answers PREPARED'],
       ['pay in composite-1', 'it must refuse'],
     ]);
   });

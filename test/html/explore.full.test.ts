@@ -56,8 +56,8 @@ test('two timers split an act: found in the page, saved, replayed, and opened ag
   await take(page, /asks pay/, 'coordinator');
   for (const party of ['pay', 'book']) await take(page, /^is asked to prepare/, party);
   await expect(title.textContent()).resolves.toBe('No violation so far');
-  for (const party of ['pay', 'book']) await take(page, /^fault tries to write ABORT/, party);
-  await expect(title.textContent()).resolves.toMatch(/T1.* violated/);
+  for (const party of ['pay', 'book']) await take(page, /^fault writes ABORT/, party);
+  await expect(title.textContent()).resolves.toMatch(/^Half of the transaction happened.*\(T1/);
 
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -71,7 +71,7 @@ test('two timers split an act: found in the page, saved, replayed, and opened ag
   await expect(title.textContent()).resolves.not.toContain('T1');
   await page.setInputFiles('input[type=file]', saved);
   await Promise.all([page.waitForNavigation(), page.getByRole('button', { name: 'Open' }).click()]);
-  await expect(title.textContent()).resolves.toMatch(/T1.* violated/);
+  await expect(title.textContent()).resolves.toMatch(/^Half of the transaction happened.*\(T1/);
   await expect(page.locator('header').textContent()).resolves.toContain('This is the failure');
   expect(await seriousFindings(page)).toEqual([]);
   expect(await unreachable(page)).toEqual([]);

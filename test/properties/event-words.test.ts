@@ -1,7 +1,8 @@
 /** The texts of a timeline, for a reader who does not know the drafts. */
 import { describe, expect, test } from 'vitest';
 import type { ObservationBody } from '../../model/observation.ts';
-import { eventWords } from '../../properties/event-words.ts';
+import { eventWords, traceWords } from '../../properties/event-words.ts';
+import { sentence } from '../../properties/sentences.ts';
 import { COMMIT_CASES } from './field-cases-commit.ts';
 import { OTHER_CASES } from './field-cases-other.ts';
 import { PAYMENT_CASES } from './field-cases-payments.ts';
@@ -32,20 +33,38 @@ describe('an answer of the log', () => {
   const answer = { type: 'log.answered', operation: 'cas' } as const;
 
   test('says what the party has learned', () => {
-    expect(said({ ...answer, outcome: 'won', value: 'ABORT' })).toBe('has written ABORT');
-    expect(said({ ...answer, outcome: 'refused', value: 'COMMIT' })).toBe('is too late to write: the log holds COMMIT');
-    expect(said({ ...answer, operation: 'read', outcome: 'value', value: 'EMPTY' })).toBe(
-      'hears that nothing was decided when it asked',
+    expect(said({ ...answer, outcome: 'won', value: 'ABORT' })).toBe('writes ABORT: won');
+    expect(said({ ...answer, outcome: 'refused', value: 'COMMIT' })).toBe(
+      'writes to the log: lost, the log holds COMMIT',
     );
+    expect(said({ ...answer, operation: 'read', outcome: 'value', value: 'EMPTY' })).toBe('reads the log: EMPTY');
   });
 
   test('that is missing leaves a reader and a writer in different doubts', () => {
-    expect(said({ ...answer, outcome: 'unknown' })).toBe('does not learn whether the log took its write');
-    expect(said({ ...answer, operation: 'read', outcome: 'unknown' })).toBe('gets no answer from the log');
+    expect(said({ ...answer, outcome: 'unknown' })).toBe('writes to the log: no reply');
+    expect(said({ ...answer, operation: 'read', outcome: 'unknown' })).toBe('reads the log: no reply');
   });
 });
 
 test('a timer with a name of its own is called by it', () => {
-  expect(said({ type: 'timer.fired', timer: 'reservation' })).toBe('has kept its reservation as long as it promised');
-  expect(said({ type: 'timer.fired', timer: 'coffee' })).toBe('comes to the end of its timer "coffee"');
+  expect(said({ type: 'timer.fired', timer: 'reservation' })).toBe('reservation timer expires');
+  expect(said({ type: 'timer.fired', timer: 'coffee' })).toBe('timer "coffee" expires');
+});
+
+test('a run tells acts, events and faults apart, and a lost write names its own value', () => {
+  const trace = traceOf([
+    ['S1', { type: 'timer.fired', timer: 'reservation' }],
+    ['S1', { type: 'log.invoked', operation: 'cas', value: 'ABORT' }],
+    ['S2', { type: 'log.invoked', operation: 'cas', value: 'COMMIT' }],
+    ['S1', { type: 'log.answered', operation: 'cas', outcome: 'refused', value: 'COMMIT' }],
+    ['S1', { type: 'stopped' }],
+  ]);
+  const words = traceWords(trace);
+  expect(trace.map((each, index) => sentence(each, false, words[index]))).toEqual([
+    'S1: reservation timer expires',
+    'S1 tries to write ABORT',
+    'S2 tries to write COMMIT',
+    'S1 writes ABORT: lost, the log holds COMMIT',
+    'fault: S1 is forbidden to post, for example by a frozen account',
+  ]);
 });

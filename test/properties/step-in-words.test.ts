@@ -9,8 +9,8 @@ test('a step is told as what its party does, without what only repeats that', ()
   expect(stepInWords([by('pay', { type: 'dropped' }), by('pay', { type: 'cannot.post' })])).toEqual({
     role: 'child',
     party: 'pay',
-    phrases: ['proves that it can never post'],
-    text: 'proves that it can never post',
+    phrases: ['declares that it cannot post'],
+    text: 'declares that it cannot post',
   });
   expect(stepInWords([by('pay', { type: 'dropped' })])?.text).toBe('no longer has its reservation');
   expect(stepInWords([])).toBeUndefined();

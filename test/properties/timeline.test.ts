@@ -33,9 +33,9 @@ describe('the timeline of a violation', () => {
 
   test('shows a message as an event of the receiver that the sender has led to', () => {
     const events = eventsOf(timeline);
-    const vote = events.find(({ text }) => text === 'hears from S2: PREPARED');
+    const vote = events.find(({ text }) => text === 'receives PREPARED from S2');
     expect(vote).toMatchObject({ party: 'K', kind: 'message' });
-    expect(events[vote?.cause ?? -1]).toMatchObject({ party: 'S2', text: 'promises: it answers PREPARED' });
+    expect(events[vote?.cause ?? -1]).toMatchObject({ party: 'S2', text: 'answers PREPARED' });
   });
 
   test('shows one effect where a party says what it has done and the next line proves it', () => {

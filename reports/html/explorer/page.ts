@@ -4,6 +4,7 @@
  */
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
 import { counted } from '../../characters.ts';
+import { harmOfRules } from '../../explanation/index.ts';
 import { htmlDocument, type PageAssets } from '../document.ts';
 import { figureContent, type MeaningOf, momentPanel, withStateWords } from '../figure/index.ts';
 import { html, type Markup, name, type Part, prose } from '../markup.ts';
@@ -53,13 +54,20 @@ ${
   return htmlDocument({ title, body, timelines: [timeline], meaningOf, isServed: true }, assets);
 }
 
+/** The properties of a protocol of one's own may have our ids, and only its author knows their harm. */
+function headline(violated: readonly string[], protocol: OwnProtocol | undefined): string {
+  const harm = protocol === undefined ? harmOfRules(violated) : undefined;
+  if (harm === undefined) return `${violated.join(', ')} ${violated.length === 1 ? 'is' : 'are'} violated`;
+  return `${harm.charAt(0).toUpperCase()}${harm.slice(1)} (${violated.join(', ')})`;
+}
+
 /** Never green: a schedule that has violated nothing so far proves nothing. */
-function masthead(place: ExploredPlace, { of, origin, meaningOf }: Surroundings, way: Part): Markup {
+function masthead(place: ExploredPlace, { of, origin, meaningOf, protocol }: Surroundings, way: Part): Markup {
   const { subject, draft, violated, goodEnd, taken } = place;
   const tone = violated.length > 0 ? 'violated' : goodEnd === 'lost' ? 'inconclusive' : 'neutral';
   const sentence =
     violated.length > 0
-      ? `${violated.join(', ')} ${violated.length === 1 ? 'is' : 'are'} violated`
+      ? headline(violated, protocol)
       : goodEnd === 'lost'
         ? 'Nothing is violated yet, but no good end can be reached any more'
         : taken.length === 0

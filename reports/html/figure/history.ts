@@ -19,12 +19,10 @@ export function historyOf(timeline: Timeline): Part {
   const length = Math.max(...calls.map(({ to }) => to)) + 1 - start;
   const numbers = stepNumbers(timeline);
   const rows = calls.map(({ party, from, to }) => {
-    const { text: answer, wrote, read } = events[to] ?? {};
+    const { text: answer, wrote } = events[to] ?? {};
     const kind = wrote === undefined ? 'bar' : wrote === 'COMMIT' ? 'bar commit' : 'bar abort';
     const isMarked = witnesses.includes(to);
-    return html`<li${isMarked && { markup: ' class="witness"' }}><b>${name(parties[party]?.name ?? '')}</b><span class="track"><i class="${kind}" style="margin-left:${share(from - start, length)};width:${share(to + 1 - from, length)}"></i></span><span>${stepMark(numbers.get(to), isMarked)}${
-      wrote === undefined && read === undefined && `${events[from]?.text}, and `
-    }${answer}</span></li>`;
+    return html`<li${isMarked && { markup: ' class="witness"' }}><b>${name(parties[party]?.name ?? '')}</b><span class="track"><i class="${kind}" style="margin-left:${share(from - start, length)};width:${share(to + 1 - from, length)}"></i></span><span>${stepMark(numbers.get(to), isMarked)}${answer}</span></li>`;
   });
   return html`<div class="history"><h3>Calls to the log</h3>
 <p class="hint">Each bar runs from a call to its answer, in the order in which they were seen. Filled bars are writes that won.${

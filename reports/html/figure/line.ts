@@ -1,14 +1,17 @@
 /** An event as a sentence: who, and what they did. */
+
+import { aroundParty } from '../../../properties/results/step-grammar.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { grouped } from '../../characters.ts';
 import { html, type Markup, name, type Part } from '../markup.ts';
 
 /** Some texts name their party themselves. */
-export function lineOf({ parties }: Timeline, { party, text, isOfAll }: TimelineEvent): Markup {
+export function lineOf({ parties }: Timeline, { party, text, form, isOfAll }: TimelineEvent): Markup {
   if (isOfAll === true) return html`${text}`;
   const who = parties[party]?.name ?? '';
   const did = text.startsWith(`${who} `) ? text.slice(who.length + 1) : text;
-  return html`<b>${name(who)}</b> ${withKey(did)}`;
+  const [before, after] = aroundParty(form);
+  return html`${before}<b>${name(who)}</b>${after}${withKey(did)}`;
 }
 
 /** An idempotency key stands out, so that two of them are easy to compare. */

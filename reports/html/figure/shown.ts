@@ -14,8 +14,10 @@ const FEW = 8;
 export function mainEvents({ parties, events, witnesses, noReturn }: Timeline): readonly number[] {
   const shown = new Set(witnesses);
   if (noReturn !== undefined && 'event' in noReturn) shown.add(noReturn.event);
-  for (const [index, { isDetail, kind, party }] of events.entries())
-    if (isDetail !== true || ALWAYS.includes(kind) || parties[party]?.role === 'log') shown.add(index);
+  for (const [index, { isDetail, isImplied, kind, party }] of events.entries()) {
+    const isMain = isDetail !== true || ALWAYS.includes(kind) || parties[party]?.role === 'log';
+    if (isMain && isImplied !== true) shown.add(index);
+  }
   for (const index of [...shown]) {
     let cause = events[index]?.cause;
     while (cause !== undefined && !shown.has(cause)) {

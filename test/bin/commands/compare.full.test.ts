@@ -27,11 +27,8 @@ describe('finality compare', () => {
     expect(schedules.find(({ property }) => property === 'I2w')).toMatchObject({
       falls: 1,
       setting: 'nothing goes wrong',
-      schedule: [
-        { text: 'child 1 promises: it answers PREPARED' },
-        { text: 'child 1 RELEASES: it says that its reservation is given back' },
-      ],
-      parting: { common: 1, instead: ['child 1 hears that nothing was decided when it asked'] },
+      schedule: [{ text: 'child 1 answers PREPARED' }, { text: 'child 1 RELEASES (reports RELEASED)' }],
+      parting: { common: 1, instead: ['child 1 reads the log: EMPTY'] },
     });
     const kept = finality('report', 'latest', '--format', 'annotations');
     expect(kept.stdout, 'the worst harm first').toMatch(

@@ -31,7 +31,7 @@ describe('finality sim of a delegated task', () => {
       'organization COMMITS an effect',
       'delegator CANCELS the task',
       'organization ends the task: canceled',
-      'delegator hears that the task is canceled',
+      'delegator learns that the task is canceled',
     ]);
     const fixed = finality('replay', leak?.id ?? '', '--draft', 'gate-reference');
     expect([fixed.code, fixed.out.split(' ')[0]]).toEqual([0, 'FIXED']);

@@ -25,19 +25,19 @@ test('prepares, votes, writes, decisions and compensating acts', async () => {
   expect(await arrowsOf('containedIsSuccess', 'split-is-compensated')).toEqual(
     expect.arrayContaining([
       'asks child-1 to prepare -> child-1',
-      'hears from child-2: PREPARED <- child-2',
+      'receives PREPARED from child-2 <- child-2',
       'tries to write COMMIT -> log',
-      'has written COMMIT <- log',
+      'writes COMMIT: won <- log',
       'tells child-3: COMMIT -> child-3',
-      "issues C' 1 for child-1 -> child-1",
-      "answers C' 1 EFFECTUATED -> coordinator",
+      'issues compensation 1 for child-1 -> child-1',
+      'answers compensation 1: EFFECTUATED -> coordinator',
     ]),
   );
 });
 
 test('what a rival wrote has no arrow from the coordinator', async () => {
   const arrows = await arrowsOf('commitsAnyway', 'the-log-decides');
-  expect(arrows).toContain('is too late to write: the log holds ABORT <- log');
+  expect(arrows).toContain('writes COMMIT: lost, the log holds ABORT <- log');
   expect(arrows.filter((each) => each.endsWith('-> log'))).toEqual([]);
 });
 

@@ -110,7 +110,11 @@ test.each([
 });
 
 test.each([
-  ['the twin with the same id', 'payments/decision-remembered-by-composite-id', /is in a twin.* reads COMMIT.* POSTS/s],
+  [
+    'the twin with the same id',
+    'payments/decision-remembered-by-composite-id',
+    /is in a twin.* reads the log: COMMIT.* POSTS/s,
+  ],
   ['the text of an answer', 'bookings/register-not-compared', /gets ABORT from another register/],
   ['a fault of the provider', 'bookings/void-tried-once', /calls world\.release, and gets a refusal for now/],
 ])('the steps show %s', async (_, fault, shows) => {

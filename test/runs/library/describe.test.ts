@@ -23,7 +23,7 @@ describe('a sink with a fault', () => {
       it: (name, body) => tests.set(name.split(':')[0] ?? '', body),
     });
     await expect(tests.get('cas-lost-to-abort')?.()).rejects.toThrow(
-      /CEF-TIM-06[\s\S]*is too late to write[\s\S]*Fix +after a refused compare-and-swap act on the returned value/,
+      /CEF-TIM-06[\s\S]*writes ABORT: lost[\s\S]*Fix +after a refused compare-and-swap act on the returned value/,
     );
     await expect(tests.get('timer-log-empty')?.()).resolves.toBeUndefined();
   });

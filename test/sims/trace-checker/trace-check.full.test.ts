@@ -131,7 +131,7 @@ describe('what was seen of a violation', () => {
       property: 'T1',
       seq: last,
       seen: [
-        `first at ${(last - 2) * 10} ms (seq ${last - 2}): S1 POSTS: its part is real (EFFECTUATED)`,
+        `first at ${(last - 2) * 10} ms (seq ${last - 2}): S1 POSTS (EFFECTUATED)`,
         `then at ${last * 10} ms (seq ${last}): S2 no longer has its reservation`,
       ],
     });
@@ -140,7 +140,7 @@ describe('what was seen of a violation', () => {
   test('finds a witness far back, past any number of others of its kind', () => {
     const noise = Array.from({ length: 2_000 }, (): Lines[number] => ['S3', { type: 'timer.fired', timer: 'retry' }]);
     const lines = [...allPrepared, ...expires('S1'), ...noise, ...releases('S1')];
-    expect(seen(lines, 'NO-TIMEOUT-RELEASE')?.seen[0]).toMatch(/S1 has kept its reservation as long as it promised$/);
+    expect(seen(lines, 'NO-TIMEOUT-RELEASE')?.seen[0]).toMatch(/S1: reservation timer expires$/);
   });
 
   test('is the completing observation alone where there is no other', () => {

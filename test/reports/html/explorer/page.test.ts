@@ -107,6 +107,10 @@ describe('the page of a place', () => {
     expect(lost).not.toContain('no good end after it');
   });
 
+  it('states the worst harm before any id', () => {
+    expect(pageOf({ violated: ['I1', 'T1'] })).toMatch(/<h1>Half of the transaction happened.* \(I1, T1\)<\/h1>/);
+  });
+
   it('offers a failure file only if something is violated', () => {
     expect(pageOf({})).not.toContain('/failure.json');
     expect(pageOf({ violated: ['T1'] })).toContain(' href="/failure.json?of=2&amp;steps=3.1" download>');

@@ -81,7 +81,7 @@ describe('effects in flight', () => {
     expect(failures.map(({ property, steps }) => [property, steps])).toEqual([['GATE-LEAK', 5]]);
     expect(failures[0]?.schedule.map(({ text }) => text)).toEqual([
       'organization ends the task: failed',
-      'delegator hears that the task is failed',
+      'delegator learns that the task is failed',
       'organization signs: no compensation required (key 1)',
       'delegator ACCEPTS declaration "no compensation required"',
       'organization COMMITS an effect',
