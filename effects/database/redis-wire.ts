@@ -13,8 +13,11 @@ export interface Request {
   readonly commands: readonly Words[];
   /** Resolves with the first line of the answer. The program gets the answer only if it `isHeard`. */
   send(isHeard: boolean): Promise<string>;
-  /** In its place, responds as a server does that has become a replica. */
-  fail(): Promise<unknown>;
+  /** In its place, responds as a server does that has become a replica. Resolves with that line. */
+  refuse(isHeard: boolean): Promise<string>;
+  /** The server is a replica for all that the program has sent so far, and so for the rest of a pipeline. */
+  becomeReplica(): void;
+  readonly isAtReplica: boolean;
   /** Sends a command of the harness on this connection, and so to the same numbered database. */
   ask(words: Words): Promise<string>;
 }
@@ -71,6 +74,8 @@ const READ_ONLY = "READONLY You can't write against a read only replica.";
 export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
   let [isResp3, isPlain] = [false, false];
   let queued: Words[] | undefined;
+  /** Commands are numbered as they arrive. */
+  let [lastArrived, lastAtReplica] = [0, 0];
   let awaited: { readonly isHeard: boolean; done(line: string): void } | undefined;
   let [mayBlock, firstLine, parts] = [false, '', [] as Buffer[]];
   const relay = new Relay(near, far, () => mayBlock && awaited !== undefined);
@@ -92,12 +97,13 @@ export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
     awaited = undefined;
   });
 
-  const fail = async (isTransaction: boolean) => {
+  const refuse = async (isTransaction: boolean, isHeard: boolean) => {
     if (isTransaction) await exchange(encoded(['DISCARD']), false);
     const error = isTransaction ? `EXECABORT Transaction discarded because of: ${READ_ONLY}` : READ_ONLY;
-    relay.toProgram(Buffer.from(`-${error}\r\n`));
+    if (isHeard) relay.toProgram(Buffer.from(`-${error}\r\n`));
+    return `-${error}`;
   };
-  const carryOut = async (message: Buffer, words: Words) => {
+  const carryOut = async (message: Buffer, words: Words, number: number) => {
     const [command = '', argument] = words;
     /** In RESP3 a subscription is answered by pushes, and the connection still takes other commands. */
     isPlain ||= (SUBSCRIBES.test(command) && !isResp3) || STREAMS.test(`${command} ${argument}`);
@@ -113,7 +119,11 @@ export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
       await deal({
         commands,
         send: (isHeard) => exchange(message, isHeard),
-        fail: () => fail(commands.length > 1),
+        refuse: (isHeard) => refuse(commands.length > 1, isHeard),
+        becomeReplica() {
+          lastAtReplica = lastArrived;
+        },
+        isAtReplica: number <= lastAtReplica,
         ask: (own) => exchange(encoded(own), false),
       });
   };
@@ -123,6 +133,7 @@ export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
     const [message, words] = [Buffer.concat(parts), wordsIn(parts)];
     parts = [];
     arrived(words);
-    relay.inTurn(message.length, () => carryOut(message, words));
+    const number = ++lastArrived;
+    relay.inTurn(message.length, () => carryOut(message, words, number));
   });
 }

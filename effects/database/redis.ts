@@ -91,17 +91,22 @@ export class Redis extends Store {
     return String(answer).startsWith('+OK');
   }
 
-  private async dealWith({ commands, send, fail, ask }: Request, near: Socket): Promise<void> {
+  private async dealWith(request: Request, near: Socket): Promise<void> {
+    const { commands, send, refuse, ask } = request;
     const kind = kindOfCommands(commands);
     if (kind === 'upkeep') return this.recordIfJobTaken(commands, answerOf(await send(true)), near);
     const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
+    const isRefused = request.isAtReplica && kind === 'write';
     const sent = (isHeard: boolean) => {
       this.busy.delete(near);
-      return send(isHeard).then(answerOf);
+      return (isRefused ? refuse(isHeard) : send(isHeard)).then(answerOf);
     };
-    const failed = () => {
+    const failed = async () => {
       this.busy.delete(near);
-      return fail();
+      /** A pipeline may come in pieces. Once the program is at rest, it has sent them all. */
+      await this.host?.scheduler.hold({ mostMs: 0 });
+      request.becomeReplica();
+      return refuse(true);
     };
     this.busy.set(near, false);
     const event = await this.deal(
@@ -120,7 +125,12 @@ export class Redis extends Store {
       },
     );
     if (kind === 'write' && event !== undefined && event.isRoutine !== true) this.poppers.delete(event.worker);
-    if (event?.fault === 'request-lost' || event?.fault === 'error-before' || event?.fault === 'kill-before')
+    if (
+      isRefused ||
+      event?.fault === 'request-lost' ||
+      event?.fault === 'error-before' ||
+      event?.fault === 'kill-before'
+    )
       return this.noticeFailedRelease(commands);
     const key = claimIn(commands[0] ?? []);
     if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, ask);

@@ -48,3 +48,16 @@ test('a read of MySQL that finds nothing is shown as that', async () => {
   expect(failedIn(result), text).toEqual(['SAGA-DOUBLE.entry']);
   expect(flat(text)).toContain('where id = ?" (no row)');
 });
+
+test.each([
+  ['pipeline', []],
+  ['pieces', []],
+  ['transaction', []],
+  ['mark-first', ['EFFECT-ACK.entry']],
+])('a Redis that has become a replica also refuses the writes that are on their way: %s', async (STYLE, failed) => {
+  const { exitCode, result, text } = await tested(
+    { ...served('pipeline.mjs', { STYLE }), ...redis() },
+    { only: 'error-before', jobs: 1 },
+  );
+  expect([exitCode, failedIn(result)], text).toEqual([failed.length, failed]);
+});
