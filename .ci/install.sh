@@ -41,6 +41,8 @@ install_programs() {
   command -v sqlite3 >/dev/null || apt_install sqlite3
   [ -z "${CHECKS:-}" ] || python3 -c 'import proteus, psycopg2, trytond.modules.stock' 2>/dev/null ||
     apt_install python3-psycopg2 tryton-server tryton-modules-stock tryton-proteus
+  # `.ci/run` does not replay the XA failure that 170d170e has saved.
+  [ -z "${CHECKS:-}" ] || python3 -c 'import pymysql' 2>/dev/null || apt_install python3-pymysql
   # `.ci/run` does not run examples/workers.
   [ -z "${CHECKS:-}" ] || { command -v sidekiq >/dev/null && python3 -c 'import celery, redis, rq' 2>/dev/null; } ||
     apt_install python3-celery python3-redis python3-rq ruby-sidekiq

@@ -12,6 +12,7 @@ export const VERSION_OF = {
   '178726fc': '0.3.0',
   '9ba26207': '0.4.0',
   '54ba82cd': '0.5.0',
+  '170d170e': '0.6.0',
 } as const;
 export type Release = keyof typeof VERSION_OF;
 export const RELEASES = Object.keys(VERSION_OF) as readonly Release[];

@@ -25,6 +25,7 @@ const ENTRY_POINTS: Readonly<Record<string, string>> = {
   './sink': 'kit/sink/index.ts',
   './machines': 'model/plain/index.ts',
   './fast-check': 'runs/fast-check/index.ts',
+  './fake-timers': 'conformance/party/fake-timers/index.ts',
 };
 
 const gone = (then: readonly string[], now: readonly string[] = []): readonly string[] => {
