@@ -6,16 +6,45 @@ import { createHash } from 'node:crypto';
 import { Slots } from '../slots.ts';
 import type { Ports } from './ports.ts';
 
-/** First attempts have slots of their own, and many, so that calls which hang hold up no healthy composite (CEF-PRE-19). */
-export const MOST_OPEN = { firstAttempts: 256, retries: 8 } as const;
+/**
+ * How many calls of each class may be open at one party. A call waits only for those of its own class, so calls that hang or
+ * keep failing hold up no healthy composite (CEF-PRE-19), and no class starves.
+ */
+const MOST_OPEN = {
+  'first attempt': 256,
+  'early retry after an error': 8,
+  'early retry after a timeout': 4,
+  'other retry of a vote': 4,
+  'late retry': 4,
+} as const;
+type CallClass = keyof typeof MOST_OPEN;
+
+const EARLY_RETRIES = 3;
+/** The coordinator does not know the timeout of its calls. A failure that has taken so long counts as one. */
+const SLOW_FAILURE_MS = 500;
 export const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 8_000;
 /** Between two retries at one party, so that one which refuses at once gets at most 100 a second. */
 const SPACING_MS = 10;
 
+/** What has become of a call so far. `Pacing.attempt` keeps the counts. */
+export interface Attempts {
+  /** A vote that comes after the deadline aborts its composite, while any other call only delays it. */
+  readonly isVote: boolean;
+  failures: number;
+  timeouts: number;
+}
+
+function classOf({ isVote, failures, timeouts }: Attempts): CallClass {
+  if (failures === 0) return 'first attempt';
+  const isEarly = failures <= EARLY_RETRIES;
+  if (isEarly && timeouts === 0) return 'early retry after an error';
+  if (isVote) return 'other retry of a vote';
+  return isEarly && timeouts === 1 ? 'early retry after a timeout' : 'late retry';
+}
+
 interface Party {
-  readonly firstAttempts: Slots;
-  readonly retries: Slots;
+  readonly slots: Partial<Record<CallClass, Slots>>;
   /** The end of the pause after its latest retry. */
   nextTurn: Promise<void>;
 }
@@ -39,13 +68,20 @@ export class Pacing {
     this.clock = clock;
   }
 
-  async attempt<T>(sinkId: string | undefined, isRetry: boolean, call: () => Promise<T>): Promise<T> {
+  async attempt<T>(sinkId: string | undefined, attempts: Attempts, call: () => Promise<T>): Promise<T> {
     const party = this.partyOf(sinkId);
-    const slots = isRetry ? party.retries : party.firstAttempts;
+    const callClass = classOf(attempts);
+    const slots = party.slots[callClass] ?? new Slots(MOST_OPEN[callClass]);
+    party.slots[callClass] = slots;
     if (!slots.tryTake()) await slots.wait();
+    if (attempts.failures > 0) await this.turnAt(party);
+    const began = this.clock.now();
     try {
-      if (isRetry) await this.turnAt(party);
       return await call();
+    } catch (error) {
+      attempts.failures++;
+      if (this.clock.now() - began >= SLOW_FAILURE_MS) attempts.timeouts++;
+      throw error;
     } finally {
       slots.free();
     }
@@ -59,11 +95,7 @@ export class Pacing {
   }
 
   private partyOf(sinkId: string | undefined): Party {
-    const party = this.parties.get(sinkId) ?? {
-      firstAttempts: new Slots(MOST_OPEN.firstAttempts),
-      retries: new Slots(MOST_OPEN.retries),
-      nextTurn: Promise.resolve(),
-    };
+    const party = this.parties.get(sinkId) ?? { slots: {}, nextTurn: Promise.resolve() };
     this.parties.set(sinkId, party);
     return party;
   }

@@ -3,7 +3,7 @@
  * for it a minute after its votes were in, an operator is told.
  */
 import { ERROR_CODES } from '../contract/errors.ts';
-import { backoffMs, FIRST_PAUSE_MS, Pacing } from './pacing.ts';
+import { type Attempts, backoffMs, FIRST_PAUSE_MS, Pacing } from './pacing.ts';
 import type { Child, Join, Ports } from './ports.ts';
 
 const ALERT_AFTER_MS = 60_000;
@@ -65,11 +65,12 @@ export class Waits {
     if (reasonCode !== undefined) void this.pause(this.patienceFor(join), timer.signal).then(tellOnce);
     const waits = this.open.get(join) ?? new Set<Wait>();
     this.open.set(join, waits.add(wait));
+    const attempts: Attempts = { isVote: what === 'vote', failures: 0, timeouts: 0 };
     try {
-      for (let failures = 0; ; failures++) {
-        if (failures > 0) await this.pause(this.pauseAfter(failures, wait));
+      for (;;) {
+        if (attempts.failures > 0) await this.pause(this.pauseAfter(attempts.failures, wait));
         try {
-          return await this.pacing.attempt(child?.sinkId, failures > 0, work);
+          return await this.pacing.attempt(child?.sinkId, attempts, work);
         } catch (error) {
           lastError = String(Object(error).message ?? error);
           this.ports.warn?.(error, {

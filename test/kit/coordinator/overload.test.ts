@@ -72,6 +72,31 @@ test('retries that hang hold up no new order', async () => {
   expect(coordinator.receipt(order('new'))?.state).toBe('EFFECTUATED');
 });
 
+test.each([
+  { method: 'sink.prepare', faults: ['reset'], stuckFor: 120_000, within: 1_200 },
+  { method: 'sink.prepare', faults: ['reset'], stuckFor: 12_000, within: 1_200 },
+  { method: 'sink.prepare', faults: ['reset', 'reset', 'reset'], stuckFor: 120_000, within: 7_500 },
+  { method: 'sink.prepare', faults: ['timeout'], stuckFor: 12_000, within: 11_200 },
+  { method: 'sink.commit', faults: ['reset'], stuckFor: 120_000, within: 1_200 },
+  { method: 'sink.commit', faults: ['timeout'], stuckFor: 400_000, within: 11_200 },
+])('130 commits that have hung for $stuckFor ms do not delay a $method that meets $faults', async (row) => {
+  const { call } = timingOut(10_000);
+  const faults = [...row.faults];
+  const coordinator = coordinatorWith({
+    async call(method, { compositeId }) {
+      const isStuck = compositeId !== 'new' && method === 'sink.commit';
+      const fault = compositeId === 'new' && method === row.method ? faults.shift() : undefined;
+      if (fault === 'reset') throw new Error('ECONNRESET');
+      return isStuck || fault === 'timeout' ? call(new Promise<never>(() => {})) : responseTo(method);
+    },
+  });
+  for (let number = 0; number < 130; number++) coordinator.effectuate(order(`stuck-${number}`));
+  await pass(row.stuckFor);
+  coordinator.effectuate(order('new'));
+  await pass(row.within);
+  expect([faults, coordinator.receipt(order('new'))?.state]).toEqual([[], 'EFFECTUATED']);
+});
+
 test('100 orders whose PED hangs are all aborted soon after their deadline', async () => {
   const { call } = timingOut(10_000);
   const coordinator = coordinatorWith({
