@@ -1,13 +1,12 @@
 /**
  * A sink has one journal. Two replicas with a journal each would both promise a repeated prepare, and both pay. So the
- * first journal claims its sink's id in the log, by an ABORT in a register that no composite has, and remembers that.
- * A journal that finds the claim and does not remember it is another one. It remembers each log in which it has claimed,
- * since a sink may be given a wrong log for a while.
+ * first journal claims its sink's id in the log (`claim-protocol.ts`), and any other promises nothing. A journal remembers each
+ * log in which it has claimed, since a sink may be given a wrong log for a while.
  */
-import { actDigest } from '../../model/composite/digest.ts';
 import type { Register } from '../contract/decision-log.ts';
 import type { Reminders } from './alerts.ts';
 import { notNow } from './answers.ts';
+import { type ClaimPorts, claimRegisterOf, takeOver, winsClaim } from './claim-protocol.ts';
 import type { Clock } from './clock.ts';
 import type { Journal } from './journal.ts';
 import type { LogClient } from './log-client.ts';
@@ -20,12 +19,10 @@ type Standing = 'own' | 'foreign' | 'unknown';
 const ANOTHER_JOURNAL = 'ANOTHER_JOURNAL';
 const FOREIGN =
   'the log knows this sink by another journal, so it promises nothing: stop it, and bring that journal back or give --restored';
+const UNCHECKED = 'a second journal of this sink would not be noticed';
 
-/** The register in which a sink's journal is claimed. Its id and digest have the forms of a composite's. */
-export function claimRegisterOf(sinkId: string): Register {
-  const compositeDigest = actDigest({ sinkId });
-  return { compositeId: `finality.journal.${compositeDigest.slice(-16)}`, compositeDigest };
-}
+/** The log has given no answer that the claim could use. */
+class NoAnswer extends Error {}
 
 export class JournalClaim extends Part<{
   readonly outside: Outside;
@@ -55,7 +52,7 @@ export class JournalClaim extends Part<{
 
   /** Throws the response to the prepare of this composite, unless the sink may promise. */
   async require(composite: Register): Promise<void> {
-    const { log, outside } = this.sink;
+    const { log, outside, reminders, clock } = this.sink;
     if (this.standing === 'unknown' && this.unchecked > 0) return this.letThrough();
     await this.ask();
     if (this.standing === 'unknown') {
@@ -68,7 +65,12 @@ export class JournalClaim extends Part<{
     /** A log may serve only the composites that it has been told of. */
     this.unchecked++;
     const why = new Error('the log answers for composites, but not for the register of this journal');
-    outside.warn('a second journal of this sink would not be noticed', why, {});
+    outside.warn(UNCHECKED, why, {});
+    reminders.set('unclaimed journal', clock.now(), () => ({
+      compositeId: '',
+      reasonCode: 'JOURNAL_UNCLAIMED',
+      message: `${why.message}, so ${UNCHECKED}`,
+    }));
   }
 
   /** The log may only have been flaky, so the check is repeated beside the prepares, each time after twice as many. */
@@ -92,26 +94,50 @@ export class JournalClaim extends Part<{
 
   private async check(): Promise<Standing> {
     const { journal, log, losses, outside } = this.sink;
-    const register = claimRegisterOf(outside.sinkId);
-    const found = await log.readAnyRegister(register);
+    const firstTicket = await log.readAnyRegister(claimRegisterOf(outside.sinkId));
     /** No sink writes COMMIT, so such a log does not keep this register. */
-    if (found === undefined || found.value === 'COMMIT') return 'unknown';
-    /** A log in this process may have had no name at first. */
-    const isThisLog = (name: string): boolean =>
-      name === found.registerId || (name === '' && outside.isLogAnObject === true);
-    const hasClaimed = journal.claimedLogs.some(isThisLog);
-    const otherLogs = journal.claimedLogs.filter((name) => !isThisLog(name));
-    if (found.value !== 'EMPTY' && !hasClaimed && !losses.areSuspected) return 'foreign';
-    /** The intent is durable first, so that a crash or a lost response cannot lock this journal out. */
-    journal.claimedLogs = [...otherLogs, found.registerId];
-    if (found.value !== 'EMPTY') return 'own';
-    await journal.rows.durable();
-    const outcome = await log.abortAnyRegister(register);
-    if (outcome === undefined) return 'unknown';
-    /** After an earlier attempt, a refusal may be that of our own write, which was still on its way. */
-    if (outcome === 'won' || hasClaimed || losses.areSuspected) return 'own';
-    journal.claimedLogs = otherLogs;
-    return 'foreign';
+    if (firstTicket === undefined || firstTicket.value === 'COMMIT') return 'unknown';
+    const { registerId: identity, value } = firstTicket;
+    this.adoptClaimOfUnnamedLog(identity);
+    const ports = this.portsFor(identity);
+    try {
+      if (!losses.areSuspected)
+        return (await winsClaim(ports, journal.claimIn(identity), value === 'EMPTY')) ? 'own' : 'foreign';
+      await takeOver(ports);
+      return 'own';
+    } catch (error) {
+      if (error instanceof NoAnswer) return 'unknown';
+      throw error;
+    }
+  }
+
+  /** A log in this process may have had no name at first. */
+  private adoptClaimOfUnnamedLog(identity: string): void {
+    const { journal, outside } = this.sink;
+    const unnamed = journal.claimIn('');
+    if (!outside.isLogAnObject || unnamed.phase === 'new' || journal.claimIn(identity).phase !== 'new') return;
+    journal.setClaimIn('', { phase: 'new' });
+    journal.setClaimIn(identity, unnamed);
+  }
+
+  private portsFor(identity: string): ClaimPorts {
+    const { journal, log, outside } = this.sink;
+    return {
+      async isTaken(register) {
+        const found = await log.readAnyRegister(claimRegisterOf(outside.sinkId, register));
+        if (found?.registerId !== identity) throw new NoAnswer();
+        return found.value !== 'EMPTY';
+      },
+      async take(register) {
+        const outcome = await log.abortAnyRegister(claimRegisterOf(outside.sinkId, register));
+        if (outcome === undefined) throw new NoAnswer();
+        return outcome;
+      },
+      async save(claim) {
+        journal.setClaimIn(identity, claim);
+        await journal.rows.durable();
+      },
+    };
   }
 
   private learn(standing: Standing): void {

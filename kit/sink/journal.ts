@@ -49,6 +49,10 @@ export type Notice = Alert & Child;
 /** What a message or a timer is about. */
 export type Subject = Child & { readonly compositeDigest?: string; readonly handleId?: string };
 
+/** How far a journal has come with its claim in one log, once it has won a ticket there (`claim-protocol.ts`). */
+type ClaimProgress = { readonly phase: 'closing'; readonly ticket: number } | { readonly phase: 'confirmed' };
+export type Claim = { readonly phase: 'new' } | { readonly phase: 'begun' } | ClaimProgress;
+
 interface About {
   readonly version: number;
   readonly sinkId: string;
@@ -56,6 +60,8 @@ interface About {
   readonly hasClaims?: true;
   /** The identities of the logs in which this journal has claimed its sink's id, or has begun to. */
   readonly claimedLogs?: readonly string[];
+  /** By the identity of the log. */
+  readonly claimProgress?: Readonly<Record<string, ClaimProgress>>;
 }
 
 const FORMAT = { format: 'composite-finality/sink-journal', version: 1 } as const;
@@ -114,12 +120,22 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
     for (const owed of this.owed.values()) this.noteOwed(owed);
   }
 
-  get claimedLogs(): readonly string[] {
-    return this.about.get('journal')?.claimedLogs ?? [];
+  claimIn(log: string): Claim {
+    const { claimedLogs = [], claimProgress = {} } = this.about.get('journal') as About;
+    if (!claimedLogs.includes(log)) return { phase: 'new' };
+    return claimProgress[log] ?? { phase: 'begun' };
   }
 
-  set claimedLogs(claimedLogs: readonly string[]) {
-    this.about.set('journal', { ...(this.about.get('journal') as About), claimedLogs });
+  setClaimIn(log: string, claim: Claim): void {
+    const about = this.about.get('journal') as About;
+    const otherLogs = (about.claimedLogs ?? []).filter((other) => other !== log);
+    const { [log]: _replaced, ...otherProgress } = about.claimProgress ?? {};
+    const hasProgress = claim.phase === 'closing' || claim.phase === 'confirmed';
+    this.about.set('journal', {
+      ...about,
+      claimedLogs: claim.phase === 'new' ? otherLogs : [...otherLogs, log],
+      claimProgress: hasProgress ? { ...otherProgress, [log]: claim } : otherProgress,
+    });
   }
 
   /** Runs `work` with all that is known about the subject, and about the promise that its child has. */

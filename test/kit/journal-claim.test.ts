@@ -1,7 +1,9 @@
 /** A sink promises under one journal only, so that two replicas cannot pay one order twice. */
+import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
+import { type ClaimPorts, type ClaimRegister, claimRegisterOf, winsClaim } from '../../kit/sink/claim-protocol.ts';
 import type { Row, SinkOptions } from '../../kit/sink/index.ts';
-import { claimRegisterOf } from '../../kit/sink/journal-claim.ts';
+import type { Claim } from '../../kit/sink/journal.ts';
 import { MemoryLog, ped, SINK_ID, storeOver } from './parties.ts';
 import { scene } from './scene.ts';
 
@@ -84,11 +86,13 @@ test('another sink has a claim of its own', () => {
   expect(claimRegisterOf('hotel').compositeId).not.toBe(CLAIM);
 });
 
-test('a log that serves only its composites keeps working, with a warning', async () => {
+test('a log that serves only its composites keeps working, with a warning and an alert', async () => {
   const [log, warn] = [new MemoryLog(), vi.fn()];
   const read: typeof log.read = (register) =>
     register.compositeId === CLAIM ? Promise.reject(new Error('no such composite')) : log.read(register);
-  await (await scene(() => ({ log: { read, write: log.write }, warn }))).prepared();
+  const { prepared, alerts } = await scene(() => ({ log: { read, write: log.write }, warn }));
+  await prepared();
+  await vi.waitFor(() => expect(alerts).toMatchObject([{ compositeId: '', reasonCode: 'JOURNAL_UNCLAIMED' }]));
   expect(warn.mock.lastCall?.[0]).toBe('a second journal of this sink would not be noticed');
 });
 
@@ -114,6 +118,59 @@ test('a second journal that a flaky log has let through is noticed at a later pr
   await prepared();
   isFlaky = false;
   await prepared().catch(() => {});
-  await vi.waitFor(() => expect(alerts).toMatchObject([{ reasonCode: 'ANOTHER_JOURNAL' }]));
+  await vi.waitFor(() =>
+    expect(alerts).toMatchObject([{ reasonCode: 'JOURNAL_UNCLAIMED' }, { reasonCode: 'ANOTHER_JOURNAL' }]),
+  );
   await expect(prepared()).rejects.toMatchObject(REFUSED);
+});
+
+test('a journal whose write has failed does not take the claim of a later one for its own', async () => {
+  const [log, rows] = [new MemoryLog(), new Map<string, Row>()];
+  const write = vi.fn().mockRejectedValue(new Error('the log is read-only'));
+  const { sink } = await replica({ read: log.read, write }, rows);
+  await vi.waitFor(() => expect(write).toHaveBeenCalled());
+  await sink.close();
+  expect(await promisesWith(log, new Map())).toBe(true);
+  expect(await promisesWith(log, rows)).toBe(false);
+});
+
+test('in any order of calls, and whichever of them fail, at most one journal wins, and one that is alone does', async () => {
+  const fates = fc.array(fc.constantFrom('answered', 'answered', 'request lost', 'response lost'));
+  const journals = fc.array(fates, { minLength: 1, maxLength: 3 });
+  const property = fc.asyncProperty(fc.scheduler(), journals, async (scheduler, fatesByJournal) => {
+    const taken = new Set<ClaimRegister>();
+    const take = (register: ClaimRegister) => {
+      const outcome = taken.has(register) ? 'refused' : 'won';
+      taken.add(register);
+      return outcome;
+    };
+
+    async function claim([...fatesLeft]: readonly string[]): Promise<boolean> {
+      let saved: Claim = { phase: 'new' };
+      async function call<T>(effect: () => T): Promise<T> {
+        await scheduler.schedule(Promise.resolve());
+        const fate = fatesLeft.shift();
+        if (fate === 'request lost') throw new Error(fate);
+        const result = effect();
+        if (fate === 'response lost') throw new Error(fate);
+        return result;
+      }
+      const ports: ClaimPorts = {
+        isTaken: (register) => call(() => taken.has(register)),
+        take: (register) => call(() => take(register)),
+        save: (next) =>
+          call(() => {
+            saved = next;
+          }),
+      };
+      const attempt = async () => winsClaim(ports, saved, !(await ports.isTaken(0)));
+      const untilAnswered = (): Promise<boolean> => attempt().catch(untilAnswered);
+      return untilAnswered();
+    }
+
+    const outcomes = await scheduler.waitFor(Promise.all(fatesByJournal.map(claim)));
+    expect(outcomes.filter(Boolean).length).toBeLessThanOrEqual(1);
+    expect(outcomes).not.toEqual([false]);
+  });
+  await fc.assert(property, { numRuns: 300 });
 });

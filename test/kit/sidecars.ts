@@ -9,7 +9,7 @@ import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { Process } from '../../io/launch/process.ts';
 import { shellWord } from '../../io/launch/shell.ts';
-import { claimRegisterOf } from '../../kit/sink/journal-claim.ts';
+import { claimRegisterOf } from '../../kit/sink/claim-protocol.ts';
 import { COMMAND } from '../command.ts';
 import { KEYS, MemoryLog, Provider, SINK_ID } from './parties.ts';
 
@@ -109,7 +109,8 @@ export class Site {
 
   /** From now on, the log lets a new journal claim the sink's id. */
   forgetJournal(): this {
-    this.log.decided.delete(claimRegisterOf(SINK_ID).compositeId);
+    for (const register of [0, 1, 'door'] as const)
+      this.log.decided.delete(claimRegisterOf(SINK_ID, register).compositeId);
     return this;
   }
 
