@@ -55,7 +55,7 @@ const journalWith = (bug?: Bug) =>
     states: {
       readingFirstTicket: {
         entry: [
-          assign({ call: ({ context }) => context.call + 1 }),
+          assign({ call: ({ context }: { context: Journal }) => context.call + 1 }),
           send(
             'log',
             'READ',
