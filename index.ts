@@ -9,6 +9,8 @@ export {
   type TargetObject as InProcessSink,
 } from './harness/process/targets/in-process.ts';
 export type { DecisionLog, Held, Register, Setting, Writer, Written } from './kit/contract/decision-log.ts';
+export type { CreateHooks, HooksInstance, HooksSetting } from './kit/hooks/instance.ts';
+export type { HookFields } from './kit/sink/hook-names.ts';
 export * from './model/authoring.ts';
 export type { ClaimName } from './model/composite/claims.ts';
 export type { CompositeDocument } from './model/composite/composite-document.ts';
@@ -32,6 +34,7 @@ export type {
 } from './properties/results/result.ts';
 export type { TraceResult } from './properties/results/trace-result.ts';
 export { type CheckVerdict, type PropertyVerdict, propertyVerdict } from './properties/results/verdict.ts';
+export { type FailureStyle, failureMessage } from './reports/text/test-failure.ts';
 export {
   CompiledDraft,
   CompositeJudge,

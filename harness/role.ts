@@ -41,6 +41,12 @@ export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt ex
   own?(name: string, commands: HttpCommands): Parsed<Target> | Promise<Parsed<Target>> | undefined;
   /** Of a role whose targets are documents: the file that a name stands for, if any, and the schema of such files. */
   readonly file?: { of(name: string): TargetFile | undefined; jsonSchema?(): object };
+  /** Of a role that speaks no JSON-RPC: the target for a value that the library is given. */
+  given?(name: string, value: object): Parsed<Target>;
+  /** Whether a module runs this case in a process of its own, so that a kill takes its variables. */
+  isolates?(each: Case): boolean;
+  /** The few targets that a case is for, such as "sinks that cannot reserve". A test runner has one test for all such cases. */
+  onlyFor?(each: Case): string | undefined;
   /** What a module exports may have an interface of the role's own. */
   adapted?(create: CreateTarget): CreateTarget;
   /** Of the options that not every role has, those that this one obeys. Any other is refused. */

@@ -43,6 +43,8 @@ await build({
   outdir: join(folder, 'bin'),
   entryNames: '[name]',
 });
+/** It starts after every kill of a module, so it is one small file. */
+await build({ ...options, entryPoints: ['harness/process/modules/module-host.ts'], outdir: join(folder, 'bin') });
 /** The example programs that are built in. The SDKs of A2A and MCP are peers, and optional. */
 await build({
   ...options,

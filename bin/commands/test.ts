@@ -17,6 +17,8 @@ import { note } from '../output/terminal.ts';
 import { helpFor, isShown, isSink } from './test-help.ts';
 
 interface TestOptions extends ConformanceOptions, Reporting {
+  readonly seed?: string;
+  readonly schedule?: string;
   readonly case?: readonly string[];
   readonly header?: readonly string[];
 }

@@ -11,7 +11,7 @@ import { capabilitiesSchema, KNOWN_CAPABILITIES, SINK_METHODS } from '../../kit/
 import { builtinSink, SINK_MUTANTS } from './builtin.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { pathCoverage } from './cases/paths.ts';
-import { lackOf } from './cases/steps/needs.ts';
+import { isOptional, lackOf } from './cases/steps/needs.ts';
 import { playRow } from './cases/steps/row.ts';
 import { SINK_RULES } from './contract/rules.ts';
 import { sinkDoctor } from './doctor.ts';
@@ -31,6 +31,11 @@ export const SINK = defineRole({
   published: { methods: SINK_METHODS, probe: PROBE_METHODS },
   options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET, powerLoss: ANY_TARGET },
   factory: 'createSink',
+  isolates: ({ needs = [] }) => needs.includes('crashes'),
+  onlyFor({ profile, needs = [] }) {
+    if (profile !== undefined) return profile === 'mitigation' ? 'sinks that cannot reserve' : 'sinks that compensate';
+    return needs.some(isOptional) ? 'stdio targets and sinks with optional capabilities' : undefined;
+  },
   builtin: builtinSink,
   mutants: SINK_MUTANTS,
   generator: SINK_GENERATOR,

@@ -5,6 +5,7 @@
 
 import type * as z from 'zod';
 import { CouldNotRun, NotReached, Unanswered } from '../../io/could-not-run.ts';
+import { thrownText } from '../../io/thrown.ts';
 import {
   type Answer,
   type Contract,
@@ -21,7 +22,7 @@ import { readMessage } from '../../kit/contract/read-as.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import { NAMED_KEYS } from '../played/keys.ts';
 import type { PowerSupply } from '../power/supply.ts';
-import type { Life, Target } from './targets/target.ts';
+import type { Exception, Life, Target } from './targets/target.ts';
 import { Transcript } from './transcript.ts';
 import { HarnessServer } from './wire/harness-server.ts';
 import type { OutlivingServer } from './wire/outliving-server.ts';
@@ -152,7 +153,7 @@ export class Incarnations<M extends Methods> {
     const answer = await this.ask('initialize', opening as unknown as ParamsOf<M, 'initialize'>);
     if (answer.kind === 'crashed') return undefined;
     if (answer.kind !== 'answered')
-      throw new CouldNotRun('adapter', `it does not answer initialize: ${reasonOf(answer)}`);
+      throw new CouldNotRun('adapter', `it does not answer initialize: ${this.reasonOf('initialize', answer)}`);
     this.initialized = answer.result;
     const { protocolVersion } = answer.result;
     if (!versions.includes(protocolVersion))
@@ -332,7 +333,17 @@ export class Incarnations<M extends Methods> {
     if (answer.kind === 'answered') return answer.result;
     if (answer.kind === 'crashed')
       throw new NotReached(`it was killed while ${method} was open, and not where it should be`);
-    throw new CouldNotRun('adapter', `${method} failed: ${reasonOf(answer)}`);
+    throw new CouldNotRun('adapter', `${method} failed: ${this.reasonOf(method, answer)}`);
+  }
+
+  /** Of the user's own code, so not of a built-in target. */
+  get exception(): Exception | undefined {
+    return this.options.target.survivesKill === undefined ? undefined : this.life?.exception;
+  }
+
+  private reasonOf(method: string, answer: Exclude<Answer<unknown>, { readonly kind: 'answered' }>): string {
+    if (answer.kind !== 'error') return 'it was killed meanwhile';
+    return this.exception?.method === method ? `it threw ${thrownText(this.exception)}` : answer.message;
   }
 
   private lastWords(): string {
@@ -357,8 +368,4 @@ function answerIn<Result>(method: string, schema: z.ZodType<object>, reply: Arri
   const [issue] = read.error.issues;
   const where = issue?.path.join('.') ?? '';
   return new CouldNotRun('adapter', `its answer to ${method} is not the contract's at "${where}": ${issue?.message}`);
-}
-
-function reasonOf(answer: { readonly kind: 'error'; readonly message: string } | { readonly kind: 'crashed' }): string {
-  return answer.kind === 'error' ? answer.message : 'it was killed meanwhile';
 }

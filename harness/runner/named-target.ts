@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { moduleAt } from '../../io/module.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
+import { withIsolation } from '../process/modules/module-target.ts';
 import { CommandedServer } from '../process/targets/commanded-server.ts';
 import { type HttpCommands, httpTarget } from '../process/targets/http.ts';
 import { type CreateTarget, inProcessTarget } from '../process/targets/in-process.ts';
@@ -43,8 +44,14 @@ export const withServer = (target: Target, commands: HttpCommands): Target =>
     ? target
     : { ...target, severalAtOnce: false, server: new CommandedServer(null, commands, null) };
 
+/** Of a user's code that stays in this process. `isolatedAs`: the kind of target that does not. */
+export const withSharedState = (target: Target, isolatedAs: string): Target => ({
+  ...target,
+  survivesKill: () => `state outside the instance survives a kill here. To test that, give the target as ${isolatedAs}`,
+});
+
 async function moduleTarget(
-  { factory, adapted = (create) => create }: Role,
+  { factory, isolates, adapted = (create) => create }: Role,
   name: string,
   file: string,
   commands: HttpCommands,
@@ -52,8 +59,10 @@ async function moduleTarget(
   try {
     const loaded = await moduleAt(resolve(file));
     const create = loaded[factory] ?? loaded.default;
-    if (typeof create === 'function')
-      return parsed(withServer(inProcessTarget(name, adapted(create as CreateTarget), true), commands));
+    if (typeof create === 'function') {
+      const target = withServer(inProcessTarget(name, adapted(create as CreateTarget), true), commands);
+      return parsed(isolates ? withIsolation(target, file, factory) : withSharedState(target, 'stdio:COMMAND'));
+    }
     return refused(
       '',
       `${file} exports no function ${factory}`,

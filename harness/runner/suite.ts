@@ -12,6 +12,7 @@ import { ruleNamed } from '../contract/rules.ts';
 import { PowerCoverage, WITHOUT_POWER_LOSS } from '../power/coverage.ts';
 import { withPowerFaults } from '../power/faults.ts';
 import { powerLossFor } from '../power/run.ts';
+import type { Target } from '../process/targets/target.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { pooled } from '../search/pooled.ts';
 import { caseKey, caseRecord, recalledCase } from './case-record.ts';
@@ -195,12 +196,8 @@ function besideCases({ isDefault }: Searched, random: RandomResult, cases: reado
   return { ...random, found };
 }
 
-async function one(
-  each: CaseRow,
-  options: SuiteOptions,
-  { role, notes, turns, power }: Progress,
-  left: number | null,
-): Promise<CaseResult> {
+async function one(each: CaseRow, options: SuiteOptions, progress: Progress, left: number | null): Promise<CaseResult> {
+  const { role, notes, turns, power } = progress;
   const { journal, signal, started, judged } = options;
   const known = recalledCase(each.id, journal?.recalled(caseKey(each.id)), notes, role);
   if (known !== undefined) {
@@ -211,12 +208,25 @@ async function one(
   if (signal?.aborted === true) return notJudged(each, String(signal.reason));
   started?.(each, left);
   const began = preciseTime();
-  const result = await turns.beside(() => runCase(() => each, role, options, notes, turns));
+  const result = await turns.beside(() => runIsolated(each, options, progress));
   judged?.(result, preciseTime() - began);
   if (!isWorthKeeping(result.verdict, options)) return result;
   if (power !== undefined) journal?.keep(powerKey(each.id), power.takeNews());
   journal?.keep(caseKey(each.id), caseRecord(result, notes));
   return result;
+}
+
+/** A module that turns out to need this process runs the case again in it. */
+async function runIsolated(
+  each: CaseRow,
+  options: SuiteOptions,
+  { role, notes, turns }: Progress,
+): Promise<CaseResult> {
+  const { target } = options;
+  const runOn = (chosen: Target) => runCase(() => each, role, { ...options, target: chosen }, notes, turns);
+  const isolated = role.isolates?.(each) === true ? target.isolated?.() : undefined;
+  const result = await runOn(isolated ?? target);
+  return isolated !== undefined && target.isolated?.() === undefined ? runOn(target) : result;
 }
 
 /** A case without a verdict may get one another time, but `merge` must know that it was tried, unless the run cut it short. */

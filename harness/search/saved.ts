@@ -66,6 +66,12 @@ export function readSchedule(role: Searchable, value: unknown): Parsed<SavedSche
   return result.success ? parsed(result.data) : { ok: false, problems: problemsOf(result.error.issues, value) };
 }
 
+/** One that is written in code needs only its scenario and its steps. */
+export function readGivenSchedule(role: Searchable, given: Schedule | NamedSchedule): Parsed<SavedSchedule> {
+  const content = Object(given).schedule ?? given;
+  return readSchedule(role, { format: formatOf(role.name), version: 2, target: '', breaks: [], ...content });
+}
+
 /** It was found with `--power-loss`, and shows nothing without it. */
 export const needsPowerLoss = ({ options = '' }: Pick<SavedSchedule, 'options'>): boolean =>
   /(^| )--power-loss( |$)/.test(options);

@@ -7,6 +7,7 @@ import type { Launch } from '../../io/launch/process.ts';
 import { moduleAt } from '../../io/module.ts';
 import { filledText, PLACEHOLDER } from '../../io/values.ts';
 import { decoded } from '../../model/lenient.ts';
+import { kitHooks } from '../sink/hook-names.ts';
 import { type HookCall, type HookName, type Hooks, hookFor } from '../sink/hooks.ts';
 import type { Binding } from './binding.ts';
 import { Program, QUOTE_PORT } from './program.ts';
@@ -168,13 +169,13 @@ function databaseValues(variable: string | undefined, { databaseUrl }: Setting):
   return Object.fromEntries(parts.map(([name, part]) => [`database.${name}`, part]));
 }
 
-/** A module exports `createHooks(setting)`. A kill forgets what that has made. */
+/** A module exports `createHooks(setting)`. The sidecar runs it in its own process. */
 function inProcess(path: string, setting: Setting, isReversible: boolean): Omit<Connection, 'launchOf'> {
   let made: Promise<Hooks> | undefined;
   const create = async (): Promise<Hooks> => {
     const { createHooks } = await moduleAt(resolve(path));
     if (typeof createHooks !== 'function') throw new Error('it exports no function createHooks');
-    const hooks: Hooks = await createHooks(setting);
+    const hooks = kitHooks(await createHooks(setting));
     if (isReversible && typeof hooks.reverse !== 'function')
       throw new Error('it has no hook reverse: write one, or leave out "reversible:"');
     return hooks;

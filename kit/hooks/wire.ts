@@ -3,10 +3,11 @@
 import * as http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { afterWaiting } from '../../io/clock.ts';
+import type { Thrown } from '../../io/thrown.ts';
 import { fieldOf, leavesOf } from '../../io/values.ts';
 import { excerpt } from '../../model/excerpt.ts';
+import { fieldsOf, parentKeyOf } from '../sink/hook-names.ts';
 import { type HookCall, type HookName, hookFor, OUTCOMES, type Outcome } from '../sink/hooks.ts';
-import { keyOf } from '../sink/provider-key.ts';
 
 export interface Heard {
   readonly outcome: Outcome;
@@ -16,6 +17,8 @@ export interface Heard {
   readonly acceptedAs?: string;
   /** Of a refusal over HTTP: its status and body. That may have acts, so it is for tests, and no log gets it. */
   readonly response?: string;
+  /** Under test: the exception of a hook in JavaScript. */
+  readonly thrown?: Thrown;
 }
 
 /** It may throw, and must end when the signal is aborted. */
@@ -37,22 +40,21 @@ const STATUSES: Readonly<Record<number, Outcome>> = {
 };
 
 /** The members "to.iban" and to: { iban } have one name. Only the nested one gets it, so that no field comes twice. */
-function fieldsOf(act: HookCall['act']): readonly (readonly [string, unknown])[] {
+function actFieldsOf(act: HookCall['act']): readonly (readonly [string, unknown])[] {
   const fields = new Map<string, unknown>();
   for (const [name, value] of leavesOf(act, 'act')) fields.set(name, fields.has(name) ? fieldOf({ act }, name) : value);
   return [...fields].filter(([, value]) => value !== undefined && typeof value !== 'object');
 }
 
-/** `parentKey` is the `key` under which these hooks have made the effect. */
-function parentOf({ parent, parentKey = '', parentReference = '', parentReservationId = '' }: HookCall): object {
-  const names = { reservationId: parentReservationId, idempotencyKey: parentKey };
-  return parent === undefined ? {} : { parent, parentKey: keyOf(names), parentReference };
+function parentOf(call: HookCall): object {
+  const { parent, parentReference = '' } = call;
+  return parent === undefined ? {} : { parent, parentKey: parentKeyOf(call), parentReference };
 }
 
 export function formOf(call: HookCall): string {
-  const { reservationReference: reference, holdMs, compositeId, childId, handleId, act } = call;
-  const fields = { key: keyOf(call), reference, seconds: Math.ceil(holdMs / 1000), compositeId, childId, handleId };
-  const all = [...Object.entries({ ...fields, ...parentOf(call), act: JSON.stringify(act) }), ...fieldsOf(act)];
+  const { compositeId, childId, handleId, act } = call;
+  const fields = { ...fieldsOf(call), compositeId, childId, handleId };
+  const all = [...Object.entries({ ...fields, ...parentOf(call), act: JSON.stringify(act) }), ...actFieldsOf(act)];
   return String(new URLSearchParams(all.map(([name, value]): [string, string] => [name, String(value)])));
 }
 
@@ -105,7 +107,7 @@ export async function hear(send: Transport, hook: HookName, call: HookCall, time
   try {
     const heard = await send(hook, call, signal);
     if (OUTCOMES[hook].some((each) => each === heard.outcome)) return heard;
-    return { outcome: 'unknown', why: `"${excerpt(String(heard.outcome))}" is no answer of ${hook}` };
+    return { outcome: 'unknown', why: `"${excerpt(String(heard.outcome))}" is no answer of ${hook.toLowerCase()}` };
   } catch (error) {
     return {
       outcome: 'unknown',

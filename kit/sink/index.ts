@@ -3,6 +3,7 @@ import { idSchema } from '../../model/composite/handle-format.ts';
 import type { SinkParams } from '../contract/sink-methods.ts';
 import { notNow } from './answers.ts';
 import { MACHINE_CLOCK } from './clock.ts';
+import { kitHooks, type SinkHooks } from './hook-names.ts';
 import { OUTCOMES } from './hooks.ts';
 import { checkedKeys } from './keys.ts';
 import { Kit } from './kit.ts';
@@ -12,6 +13,7 @@ import { KitUnderTest } from './under-test.ts';
 
 export type { VerificationKey } from '../../model/json/signature.ts';
 export { openJournal } from '../journals/open-journal.ts';
+export type { HookFields, SinkHooks } from './hook-names.ts';
 export type { HookAnswer, HookCall, Hooks, Outcome } from './hooks.ts';
 export { keysSchema } from './keys.ts';
 export type { Alert, JournalStore, Row, Sink, SinkClock, SinkOptions } from './options.ts';
@@ -19,13 +21,19 @@ export type { Alert, JournalStore, Row, Sink, SinkClock, SinkOptions } from './o
 /** What a sink under test is not given by the harness. */
 export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock'> & Partial<Pick<SinkOptions, 'alert'>>;
 
-function check({ sinkId, hooks, retryMs, timeoutMs, graceMs, alertAfterMs }: OwnOptions): void {
+/** The hooks may have the documented names, or those of `Hooks`. */
+type Given<Options> = Omit<Options, 'hooks'> & { readonly hooks: SinkHooks };
+
+function check({ sinkId, hooks: given, retryMs, timeoutMs, graceMs, alertAfterMs }: Given<OwnOptions>): void {
   if (!idSchema.min(1).safeParse(sinkId).success) throw new Error('sinkId has 1 to 128 printable ASCII characters');
-  const canReserve = hooks?.reserve !== undefined || hooks?.release !== undefined;
+  const hooks = kitHooks(given);
+  const canReserve = hooks.reserve !== undefined || hooks.release !== undefined;
   const needed = canReserve ? Object.keys(OUTCOMES) : ['post', 'lookUp'];
   const missing = needed.find((name) => typeof Object(hooks)[name] !== 'function');
   if (missing !== undefined)
-    throw new Error(`the hook ${missing} is missing: give reserve, post, release and lookUp, or only post and lookUp`);
+    throw new Error(
+      `the hook ${missing.toLowerCase()} is missing: give reserve, post, release and lookup, or only post and lookup`,
+    );
   if (hooks.reverse !== undefined && typeof hooks.reverse !== 'function')
     throw new Error('the hook reverse is no function: give one, or leave it out');
   for (const [name, ms] of Object.entries({ retryMs, timeoutMs, graceMs, alertAfterMs }))
@@ -42,10 +50,19 @@ function inTime<T>(answer: T | Promise<T>, timeoutMs: number): Promise<T> {
   });
 }
 
-function outsideOf(options: OwnOptions, log: Callee, alert: Outside['alert']): Outside {
+function outsideOf(options: Given<OwnOptions>, log: Callee, alert: Outside['alert']): Outside {
   const { sinkId, hooks, journal, warn = () => {}, graceMs = GRACE_MS, timeoutMs = TIMEOUT_MS } = options;
   return {
-    ...{ name: 'composite-finality kit', sinkId, hooks, store: journal, graceMs, timeoutMs, alert, warn },
+    ...{
+      name: 'composite-finality kit',
+      sinkId,
+      hooks: kitHooks(hooks),
+      store: journal,
+      graceMs,
+      timeoutMs,
+      alert,
+      warn,
+    },
     alertAfterMs: options.alertAfterMs ?? ALERT_AFTER_MS,
     askLog: (method, params) => log.call(method, params),
     inTime: (answer) => inTime(answer, timeoutMs),
@@ -54,7 +71,7 @@ function outsideOf(options: OwnOptions, log: Callee, alert: Outside['alert']): O
 }
 
 /** The sink owns its journal, so that one is closed if there will be no sink. */
-async function opened<K extends Kit>(options: OwnOptions, create: () => Promise<K>): Promise<K> {
+async function opened<K extends Kit>(options: Given<OwnOptions>, create: () => Promise<K>): Promise<K> {
   try {
     check(options);
     const kit = await create();
@@ -70,7 +87,7 @@ async function opened<K extends Kit>(options: OwnOptions, create: () => Promise<
 }
 
 /** Reads the journal, and takes up what the last life has left. */
-export async function createSink(options: SinkOptions): Promise<Sink> {
+export async function createSink(options: Given<SinkOptions>): Promise<Sink> {
   const kit = await opened(options, async () => {
     const keys = checkedKeys(options.keys);
     if (typeof options.alert !== 'function')
@@ -91,7 +108,7 @@ export async function createSink(options: SinkOptions): Promise<Sink> {
  * The same sink for `finality test sink` or `finality test system`. Whoever calls `initialize` names its log and its
  * keys, and for `sink` drives its clock. So it must never run in production.
  */
-export async function sinkUnderTest(options: OwnOptions, role: 'sink' | 'system'): Promise<Sink> {
+export async function sinkUnderTest(options: Given<OwnOptions>, role: 'sink' | 'system'): Promise<Sink> {
   let log: Callee | undefined;
   let world: Callee | undefined;
   const named: Callee = {

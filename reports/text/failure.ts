@@ -33,22 +33,12 @@ function headline({ harm, rules }: Explanation, paint: Paint, isVerbose: boolean
   return all.map((line, index) => `${index === 0 ? paint.bold(paint.red('FAIL')) : '    '}  ${line}`);
 }
 
-/** `more`: lines about the other failures of the same cause. */
-export function explanationLines(
-  explanation: Explanation,
-  paint: Paint,
-  isVerbose = false,
-  more: readonly string[] = [],
-): readonly string[] {
-  const { steps, keySteps, cause, fix, seen, notes, replay } = explanation;
+/** What stands between the headline and the way to repeat the failure. */
+export function findingLines(explanation: Explanation, paint: Paint, isVerbose: boolean): readonly string[] {
+  const { steps, keySteps, cause, fix, seen, notes } = explanation;
   const shown = isVerbose ? steps : keySteps;
   const digits = String(shown.at(-1)?.number).length;
-  const hidden = [
-    ...(shown.length < steps.length ? [counted(steps.length - shown.length, 'more step')] : []),
-    ...(!isVerbose && seen.length > MAX.seen ? [counted(seen.length - MAX.seen, 'more observation')] : []),
-  ];
   return [
-    ...headline(explanation, paint, isVerbose),
     ...shown.flatMap(({ number, text, isMarked }) =>
       labelled(
         `${isMarked ? '>' : ' '} ${String(number).padStart(digits)}`,
@@ -63,6 +53,26 @@ export function explanationLines(
         .slice(0, isVerbose ? undefined : MAX.seen)
         .flatMap((text, at) => field(paint, at === 0 ? 'Seen' : '', text)),
       ...notes.flatMap(({ label, text }) => field(paint, label, text)),
+    ]),
+  ];
+}
+
+/** `more`: lines about the other failures of the same cause. */
+export function explanationLines(
+  explanation: Explanation,
+  paint: Paint,
+  isVerbose = false,
+  more: readonly string[] = [],
+): readonly string[] {
+  const { steps, keySteps, seen, replay } = explanation;
+  const hidden = [
+    ...(!isVerbose && keySteps.length < steps.length ? [counted(steps.length - keySteps.length, 'more step')] : []),
+    ...(!isVerbose && seen.length > MAX.seen ? [counted(seen.length - MAX.seen, 'more observation')] : []),
+  ];
+  return [
+    ...headline(explanation, paint, isVerbose),
+    ...findingLines(explanation, paint, isVerbose),
+    ...indented([
       ...more,
       ...(hidden.length === 0 ? [] : field(paint, 'More', `--verbose shows ${hidden.join(' and ')}`)),
       ...labelled('Replay', LABEL, [paint.cyan(oneLine(replay))]),

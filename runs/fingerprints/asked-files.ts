@@ -17,12 +17,12 @@ interface OptionsWithFiles {
   readonly draft?: string;
   readonly faults?: string;
   readonly corpus?: string;
-  readonly schedule?: string;
+  readonly schedule?: object | string;
 }
 
 /** Those of a draft, of scenarios and of schedules, where they are named by a file or a folder. */
 export function filesOfOptions({ draft = '', faults = '', corpus, schedule }: OptionsWithFiles): readonly string[] {
-  const played = [corpus, schedule].filter((path) => path !== undefined);
+  const played = [corpus, schedule].filter((path) => typeof path === 'string');
   return [...withImported(fileOfDraft(draft)), ...(isDocumentName(faults) ? [faults] : []), ...played];
 }
 

@@ -2,12 +2,13 @@
 import type { Role } from '../../harness/role.ts';
 import type { TestPlan } from '../../harness/runner/plan.ts';
 import { SEARCH_DEFAULTS } from '../../harness/runner/search-record.ts';
+import { type NamedSchedule, readGivenSchedule, type Schedule } from '../../harness/search/saved.ts';
 import type { Effort } from '../../properties/results/effort.ts';
 import type { ConformanceLevel } from '../../properties/results/result.ts';
 import type { RunHeader } from '../../reports/index.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
 import { filesOfCommand, filesOfFile, filesOfTarget } from '../fingerprints/target-files.ts';
-import { usageError } from '../input-error.ts';
+import { orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, choiceFrom, filesOf, integerFrom, scheduleFrom } from '../inputs/documents.ts';
 import { notice } from '../notices.ts';
@@ -37,9 +38,11 @@ export interface ConformanceOptions extends TargetOptions, RunOptions {
   readonly depth?: Count;
   /** Only the search, without the named cases. */
   readonly searchOnly?: boolean;
-  readonly seed?: string;
-  /** A file with the only schedule to play. */
-  readonly schedule?: string;
+  readonly seed?: string | number;
+  /** The only schedule to run: a file, its content, or only the `scenario` and the `steps` of that. */
+  readonly schedule?: string | Schedule | NamedSchedule;
+  /** What reports and policies call a target that is a function or an object, after "the". Absent: its role. */
+  readonly name?: string;
   /** A folder of schedules to play before the generated ones. */
   readonly corpus?: string;
   readonly maxFailures?: Count;
@@ -122,8 +125,12 @@ function searchOf({ name, generator }: Role, options: ConformanceOptions) {
   }
   if (searchOnly && (cases !== undefined || given === 0 || schedule !== undefined))
     throw usageError('--search-only cannot be given with --case, --only-failed, --schedule or --runs 0');
-  const paths = schedule !== undefined ? [schedule] : folder === undefined ? [] : filesOf(folder);
-  const corpus = paths.map((path) => scheduleFrom(path, { name, generator }));
+  const saved = schedule !== undefined ? [schedule] : folder === undefined ? [] : filesOf(folder);
+  const corpus = saved.map((each) =>
+    typeof each === 'string'
+      ? scheduleFrom(each, { name, generator })
+      : orThrow('schedule', readGivenSchedule({ name, generator }, each)),
+  );
   const runs = schedule !== undefined ? 0 : (given ?? (cases === undefined || isRaised ? null : 0));
   if (runs === 0) refuseIdle({ depth }, 'a run without a search', () => true);
   if (runs === 0 && (options.seed ?? timeBudget) !== undefined)

@@ -6,6 +6,7 @@ import type { Target } from '../../harness/process/targets/target.ts';
 import { searchIn } from '../../harness/runner/plan.ts';
 import { runSuite, type SuiteOptions } from '../../harness/runner/suite.ts';
 import { type NamedSchedule, savedSchedules } from '../../harness/search/saved.ts';
+import type { CreateHooks } from '../../kit/hooks/instance.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { withOptions } from '../../reports/index.ts';
 import { FAILURES } from '../files.ts';
@@ -19,7 +20,7 @@ import { refuseOverwriting, written } from '../store/results.ts';
 import { VERSION } from '../version.ts';
 import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned } from './conformance-plan.ts';
 import type { Outcome } from './outcome.ts';
-import { namingOf, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
+import { type AnyTarget, namingOf, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
 import { targetOptionsIn } from './target-options.ts';
 import { TestProgress } from './test-progress.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from './test-run.ts';
@@ -40,9 +41,16 @@ export interface Conformance extends Outcome<ConformanceResult> {
 export const logText = ({ log, messages }: CaseLog): string =>
   `# log of the target\n${log}\n# messages: > to the target, < from it\n${messages}`;
 
+export function runConformance(
+  role: 'hooks',
+  createHooks: CreateHooks,
+  options?: ConformanceOptions,
+): Promise<Conformance>;
+export function runConformance(role: RoleName, target: TargetInput, options?: ConformanceOptions): Promise<Conformance>;
+export function runConformance(role: RoleName, target: AnyTarget, options?: ConformanceOptions): Promise<Conformance>;
 export async function runConformance(
   roleName: RoleName,
-  input: TargetInput,
+  input: AnyTarget,
   options: ConformanceOptions = {},
 ): Promise<Conformance> {
   const role = roleFrom(roleName, input);

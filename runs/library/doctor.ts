@@ -1,6 +1,7 @@
 /** The handshake and one simple run with a target, and what to change if they do not work. */
 
 import { examine } from '../../harness/runner/doctor.ts';
+import type { CreateHooks } from '../../kit/hooks/instance.ts';
 import type { CheckupResult } from '../../properties/results/result.ts';
 import { checkupText, PLAIN, standingAfter } from '../../reports/index.ts';
 import { EXIT } from '../exit.ts';
@@ -10,7 +11,7 @@ import { PARTY } from '../roles.ts';
 import { VERSION } from '../version.ts';
 import { refuseIdle } from './given.ts';
 import type { Control, Outcome, ReportOptions } from './outcome.ts';
-import { type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
+import { type AnyTarget, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
 import type { TargetOptions } from './target-options.ts';
 
 export const DOCTOR_CALL_TIMEOUT = '5000';
@@ -25,11 +26,15 @@ export interface DoctorOptions
 
 const CODES = { well: EXIT.held, fails: EXIT.violated, unusable: EXIT.targetUnusable } as const;
 
+type Checkup = Pick<Outcome<CheckupResult>, 'ok' | 'exitCode' | 'result' | 'text'>;
+
+export function doctor(role: 'hooks', createHooks: CreateHooks, options?: DoctorOptions): Promise<Checkup>;
+export function doctor(role: RoleName | 'party', target: TargetInput, options?: DoctorOptions): Promise<Checkup>;
 export async function doctor(
   roleName: RoleName | 'party',
-  input: TargetInput,
+  input: AnyTarget,
   options: DoctorOptions = {},
-): Promise<Pick<Outcome<CheckupResult>, 'ok' | 'exitCode' | 'result' | 'text'>> {
+): Promise<Checkup> {
   const isParty = roleName === PARTY.name;
   if (!isParty) refuseIdle(options, `the role ${roleName}`, (name) => name === 'system' || name === 'as');
   const role = isParty ? PARTY.roleOf(testedRoleOf(systemGiven(options), options.as)) : roleFrom(roleName, input);

@@ -30,13 +30,14 @@ type Shared =
   | 'seed'
   | 'shard'
   | 'sources'
-  | 'schedule'
   | 'corpus'
   | 'powerLoss'
   | 'failFast'
   | 'maxFailures';
 
 export interface EffectsOptions extends RunOptions, Pick<ConformanceOptions, Shared>, Containment {
+  /** A file with the only failure to replay. */
+  readonly schedule?: string;
   /** The most faults in one schedule: 1, 2 (the default) or 3. */
   readonly depth?: Count;
   /** Tries only these faults. One text may have several, with commas between. */

@@ -26,9 +26,11 @@ import { type Naming, namingOf, type TargetInput, withTarget } from './target.ts
 import { meansIn } from './target-options.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from './test-run.ts';
 
-type Shared = 'jobs' | 'timeout' | 'callTimeout' | 'sources' | 'schedule' | 'powerLoss';
+type Shared = 'jobs' | 'timeout' | 'callTimeout' | 'sources' | 'powerLoss';
 
 export interface PartyOptions extends Omit<RunOptions, 'resume'>, SystemOptions, Pick<ConformanceOptions, Shared> {
+  /** A file with the only failure to replay. */
+  readonly schedule?: string;
   /** How many seeded longer paths follow the tests that cover the model. */
   readonly runs?: Count;
 }

@@ -9,8 +9,9 @@ import {
 } from '../../harness/process/targets/in-process.ts';
 import { CannotStart, type Target } from '../../harness/process/targets/target.ts';
 import type { Role } from '../../harness/role.ts';
-import { targetNamed, withServer } from '../../harness/runner/named-target.ts';
+import { targetNamed, withServer, withSharedState } from '../../harness/runner/named-target.ts';
 import { ignoredOptions } from '../../harness/runner/role-options.ts';
+import type { CreateHooks } from '../../kit/hooks/instance.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { EXIT } from '../exit.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
@@ -27,7 +28,7 @@ export type RoleName = 'sink' | 'log' | 'saga' | 'delegator' | 'agent' | 'coordi
 export const ROLE_NAMES: string = ROLES.map(({ name }) => name).join(', ');
 
 /** A sink that is given by its hooks is tested as those. */
-export function roleFrom(name: string, input?: TargetInput): Role {
+export function roleFrom(name: string, input?: AnyTarget): Role {
   const role = roleNamed(name === 'sink' && typeof input === 'string' && input.startsWith('hooks:') ? 'hooks' : name);
   if (role === undefined) throw usageError(`"${name}" is no role that can be tested; there is ${ROLE_NAMES}`);
   return role;
@@ -44,6 +45,8 @@ export type TargetInput =
   | Log
   | Target;
 
+export type AnyTarget = TargetInput | CreateHooks;
+
 const isTarget = (input: object): input is Target => 'start' in input && 'cannotCrash' in input;
 
 export interface Naming {
@@ -57,14 +60,14 @@ export interface Naming {
 /** `commands`: those of the target's file, once it is read. */
 export function namingOf(
   role: Role,
-  input: TargetInput,
-  options: TargetOptions,
+  input: AnyTarget,
+  options: TargetOptions & { readonly name?: string },
   commands: readonly string[] = [],
 ): Naming {
   const isRunnable = typeof input === 'function' || (typeof input === 'object' && input !== null);
   if (typeof input !== 'string' && !isRunnable)
     throw usageError(`${String(input)} is no target`, `give a name, or the function ${role.factory} of your module`);
-  const name = typeof input === 'string' ? input : isTarget(input) ? input.name : `the ${role.name}`;
+  const name = typeof input === 'string' ? input : isTarget(input) ? input.name : `the ${options.name ?? role.name}`;
   const conceal = concealing([name, ...commandsIn(options), ...commands], process.env, options.headers);
   return { name, shown: conceal.command(name), conceal };
 }
@@ -72,7 +75,7 @@ export function namingOf(
 /** `beforeLoading`: called before a module is loaded, which runs the target's code. */
 export async function withTarget<T>(
   role: Role,
-  input: TargetInput,
+  input: AnyTarget,
   options: TargetOptions & { readonly beforeLoading?: () => void },
   work: (target: Target, scratch: Scratch, conceal: Conceal) => Promise<T>,
 ): Promise<T> {
@@ -118,13 +121,17 @@ export function concealed(error: unknown, conceal: Conceal): Error {
   return Object.assign(new Error(), conceal({ name, message, stack }));
 }
 
-async function opened(role: Role, input: TargetInput, name: string, commands: HttpCommands): Promise<Parsed<Target>> {
+async function opened(role: Role, input: AnyTarget, name: string, commands: HttpCommands): Promise<Parsed<Target>> {
   const file = typeof input === 'string' ? role.file?.of(input) : undefined;
   if (file !== undefined) return parsed(fileFrom(file.path, file.kind));
   if (typeof input === 'string') return targetNamed(role, input, commands);
   if (isTarget(input)) return parsed(input);
+  if (role.given !== undefined) return role.given(name, input);
   const adapted = (create: unknown): CreateTarget => role.adapted?.(create as CreateTarget) ?? (create as CreateTarget);
-  if (typeof input === 'function') return parsed(withServer(inProcessTarget(name, adapted(input), true), commands));
+  if (typeof input === 'function') {
+    const target = withServer(inProcessTarget(name, adapted(input), true), commands);
+    return parsed(withSharedState(target, role.isolates ? 'module:FILE' : 'stdio:COMMAND'));
+  }
   /** The object belongs to the caller, so the end of a case does not close it. */
   const shared: CreateTarget = async (host) => {
     const made = await adapted(() => input)(host);

@@ -1,21 +1,29 @@
 /** An implementation in this process: an object that answers methods. A crash forgets the object and keeps its disk. */
 
+import { within } from '../../../io/clock.ts';
 import { cloned } from '../../../io/cloned.ts';
+import { thrownOf } from '../../../io/thrown.ts';
 import { ERROR_CODES, Refusal, type RpcError } from '../../../kit/contract/errors.ts';
 import type { TargetHost } from '../../../kit/contract/target-host.ts';
 import type { Wire, WireEars } from '../wire/wire.ts';
-import type { Life, Target } from './target.ts';
+import type { Exception, Life, Target } from './target.ts';
 
 export { Refusal, type TargetHost };
 
 export interface TargetObject {
   /** May throw {@link Refusal}. */
   handle(method: string, params: unknown): Promise<object>;
-  /** Called when it is killed: it must stop its own timers and servers. */
+  /** Called at a kill and at the end of a case. It must end its timers, servers and connections, and may be async. */
   close?(): void;
 }
 
 export type CreateTarget = (host: TargetHost) => TargetObject | Promise<TargetObject>;
+
+/** `close` may wait for a call that the kill has left without a response. */
+const CLOSE_MS = 250;
+
+const NO_HANDLE =
+  "the factory returns no object with a method handle. If it returns hooks, test it in the role 'hooks'";
 
 /** `isForeign`: it may use files, and call over HTTP; a sink of ours only calls its host. */
 export function inProcessTarget(name: string, create: CreateTarget, isForeign = false): Target {
@@ -47,7 +55,10 @@ export function inProcessTarget(name: string, create: CreateTarget, isForeign = 
   };
 }
 
-class ObjectLife implements Life {
+export class ObjectLife implements Life {
+  exception: Exception | undefined;
+  /** One of its calls has failed, and an exception is a right way to pass that on. */
+  private hasMetFault = false;
   private readonly create: CreateTarget;
   private readonly dataDir: string;
   private readonly disk: Map<string, unknown>;
@@ -59,7 +70,7 @@ class ObjectLife implements Life {
   private lastId = 0;
   private readonly killed: () => void;
 
-  constructor(create: CreateTarget, dataDir: string, disk: Map<string, unknown>, killed: () => void) {
+  constructor(create: CreateTarget, dataDir: string, disk: Map<string, unknown>, killed: () => void = () => {}) {
     this.killed = killed;
     this.create = create;
     this.dataDir = dataDir;
@@ -74,7 +85,9 @@ class ObjectLife implements Life {
       call: (method, params) => this.call(method, params),
       notify: (method, params) => this.tell({ jsonrpc: '2.0', method, params: cloned(params) }),
     };
-    this.making = Promise.resolve(this.create(host));
+    this.making = new Promise((resolve) => resolve(this.create(host)));
+    /** The first call reports it. */
+    this.making.catch(() => {});
     return { send: (message) => this.receive(message), close: () => {} };
   }
 
@@ -82,7 +95,12 @@ class ObjectLife implements Life {
     this.alive = false;
     this.killed();
     this.open.clear();
-    (this.sink ?? (await this.making?.catch(() => undefined)))?.close?.();
+    const closing: unknown = (this.sink ?? (await this.making?.catch(() => undefined)))?.close?.();
+    if (closing instanceof Promise)
+      await within(
+        closing.catch(() => {}),
+        CLOSE_MS,
+      );
   }
 
   fail(error: unknown): void {
@@ -117,6 +135,7 @@ class ObjectLife implements Life {
     if (typeof method !== 'string') {
       const waiting = this.open.get(id as number);
       this.open.delete(id as number);
+      this.hasMetFault ||= error !== undefined;
       if (error === undefined) waiting?.resolve(cloned(result));
       else waiting?.reject(new Refusal(cloned(error as RpcError)));
       return;
@@ -127,11 +146,20 @@ class ObjectLife implements Life {
   private async answer(id: unknown, method: string, params: unknown): Promise<void> {
     try {
       this.sink ??= await this.making;
-      this.tell({ jsonrpc: '2.0', id, result: cloned(await this.sink?.handle(method, params)) });
+      if (typeof this.sink?.handle !== 'function') throw new Error(NO_HANDLE);
+      const result = cloned(await this.sink.handle(method, params));
+      if (this.exception?.method === method) this.exception = undefined;
+      this.tell({ jsonrpc: '2.0', id, result });
     } catch (thrown) {
+      if (!this.hasMetFault && !isOfContract(thrown)) this.exception ??= { method, ...thrownOf(thrown) };
       this.tell({ jsonrpc: '2.0', id, error: cloned(errorOf(thrown)) });
     }
   }
+}
+
+function isOfContract(thrown: unknown): boolean {
+  const { code, data, reasonCode, definite, kind } = Object(thrown);
+  return typeof code === 'number' || (data ?? reasonCode ?? definite ?? kind) !== undefined;
 }
 
 /**

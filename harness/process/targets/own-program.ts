@@ -12,9 +12,11 @@ import type { InputProblem } from '../../../model/input.ts';
  * beside the command line.
  */
 export function ownProgram(source: string, name: string, args: readonly string[]): string {
-  const program = IS_SOURCE ? bundled(source, name) : builtFile(`${name}.js`);
-  return [process.execPath, program, ...args].map(shellWord).join(' ');
+  return [process.execPath, ownScript(source, name), ...args].map(shellWord).join(' ');
 }
+
+export const ownScript = (source: string, name: string): string =>
+  IS_SOURCE ? bundled(source, name) : builtFile(`${name}.js`);
 
 /** A suite may start a program a hundred times, and a loader of TypeScript would double the time of each case. */
 function bundled(source: string, name: string): string {
@@ -33,7 +35,7 @@ function bundled(source: string, name: string): string {
     platform: 'node',
     target: 'node20',
     /** CommonJS, whose calls of `require` do not work in this format. */
-    external: ['express', 'libsql', 'node-sqlite3-wasm', 'pg'],
+    external: ['express', 'jiti', 'libsql', 'node-sqlite3-wasm', 'pg'],
   });
   mkdirSync(outdir, { recursive: true });
   for (const { path, contents } of outputFiles) {

@@ -1,8 +1,14 @@
 /** An implementation under test: how it is started, talked to, and killed. */
 
 import type { KeyObject } from 'node:crypto';
+import type { Thrown } from '../../../io/thrown.ts';
 import type { Effort } from '../../../properties/results/effort.ts';
 import type { Wire, WireEars } from '../wire/wire.ts';
+
+/** What the code of a module or a function has thrown in a method, other than an error of the contract. */
+export interface Exception extends Thrown {
+  readonly method: string;
+}
 
 /** One life of it, from a start to its end or its death. */
 export interface Life {
@@ -13,6 +19,8 @@ export interface Life {
   ended(withinMs: number): Promise<string | undefined>;
   /** Its own log so far, the last part of it. */
   log(): string;
+  /** The first one that no fault explains, unless its method has succeeded since. */
+  readonly exception?: Exception | undefined;
 }
 
 export interface Target {
@@ -30,6 +38,10 @@ export interface Target {
   readonly isElsewhere?: boolean;
   /** Its code runs in the harness's own process. */
   readonly runsInHarness?: boolean;
+  /** The same with a process for each start, which is slower. Undefined once that has turned out to be impossible. */
+  isolated?(): Target | undefined;
+  /** For `Not seen`, if its kills have left something that the death of a process would take. */
+  survivesKill?(): string | undefined;
   /** Whether it is told URLs of log and world, beside the wire that it is talked to by. */
   readonly reachesUrls: boolean;
   /** Whether several lives of it, in folders of their own, can run beside each other. */

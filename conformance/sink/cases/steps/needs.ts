@@ -33,3 +33,8 @@ export function lackOf(trial: Trial, needs: readonly Need[] = []): string | null
   }
   return null;
 }
+
+const OPTIONAL: readonly Need[] = ['revocation', 'consume store', 'webhooks', 'expiring reservations', 'lines'];
+
+/** Whether many sinks lack it. */
+export const isOptional = (need: Need): boolean => OPTIONAL.includes(need);

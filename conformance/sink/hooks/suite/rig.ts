@@ -8,11 +8,13 @@ import type { TrialOptions } from '../../../../harness/trial.ts';
 import { killStrays } from '../../../../io/launch/process.ts';
 import { removeUnlessMounted } from '../../../../io/mounts.ts';
 import { ChangeWatch } from '../../../../io/power/change-watch.ts';
-import { type Connection, connect, type Setting } from '../../../../kit/hooks/open.ts';
+import type { CreateHooks, HooksSetting } from '../../../../kit/hooks/instance.ts';
+import { type Connection, canReserve, connect, type Setting } from '../../../../kit/hooks/open.ts';
 import type { Source } from '../file.ts';
 import { mockedBooks } from './books.ts';
 import { HooksDatabase } from './database.ts';
 import type { SharedServer } from './database-server.ts';
+import { functionInstance, Instances, moduleInstance } from './instances.ts';
 import { type Audit, auditing, type Listing, listing, setUp, setUpDatabase } from './own-books.ts';
 import { ProviderServer } from './provider-server.ts';
 import { TestProvider } from './test-provider.ts';
@@ -24,6 +26,8 @@ export interface Hooked {
   readonly source: Source;
   /** If the file has a `database`. */
   readonly databases: SharedServer | undefined;
+  /** If the hooks are given as a function. */
+  readonly create?: CreateHooks;
 }
 
 export class Rig {
@@ -37,14 +41,17 @@ export class Rig {
   private readonly source: Source;
   readonly dataDir: string;
   private readonly power: TrialOptions['power'];
+  private readonly create: CreateHooks | undefined;
+  private instances: Instances | undefined;
   private changes: ChangeWatch | undefined;
 
   constructor(
-    { source, databases }: Hooked,
+    { source, databases, create }: Hooked,
     { nonce = '', dataDir, power }: Pick<TrialOptions, 'nonce' | 'dataDir' | 'power'>,
   ) {
     const { file } = source;
     this.source = source;
+    this.create = create;
     this.dataDir = dataDir();
     this.power = power;
     this.database = databases && new HooksDatabase(databases.server, this.dataDir);
@@ -62,10 +69,13 @@ export class Rig {
       };
       const setting: Setting = { providerUrl: provider.url, dataDir, printed };
       const setUpTemplate = (url: string) => setUpDatabase(source, connect(source, { ...setting, databaseUrl: url }));
-      this.connection = connect(source, {
+      const connection = connect(source, {
         ...setting,
         ...(database && { databaseUrl: await database.open(setUpTemplate) }),
       });
+      this.instances = this.inJavaScript({ providerUrl: provider.url, dataDir }, printed);
+      const { send, start, canReverse, kill } = this.instances ?? connection;
+      this.connection = { ...connection, send, start, canReverse, kill };
       await setUp(source, this.connection);
       await refuseDaemonOfSetup(dataDir);
       this.power?.settle(dataDir);
@@ -73,6 +83,17 @@ export class Rig {
       this.list = listing(source, this.connection, database);
     }
     await this.connection.start();
+  }
+
+  get canReserve(): boolean {
+    return canReserve(this.source) && this.instances?.hooks?.includes('reserve') !== false;
+  }
+
+  private inJavaScript(setting: HooksSetting, printed: (text: string) => void): Instances | undefined {
+    const { source, create } = this;
+    if (create !== undefined) return new Instances(source, () => functionInstance(create, setting, printed));
+    const [, file] = /^module:(.*)$/s.exec(source.where) ?? [];
+    return file === undefined ? undefined : new Instances(source, () => moduleInstance(file, setting, printed));
   }
 
   /** Kills the hooks, and watches their changes from their next start on. `supervisor` is the path of that program. */
@@ -90,6 +111,7 @@ export class Rig {
   }
 
   async end(): Promise<void> {
+    await this.instances?.end();
     await this.unwatch();
     this.provider.close();
     await this.database?.close();
@@ -98,7 +120,7 @@ export class Rig {
 
 export async function inOtherRig<T>(hooked: Hooked, work: (rig: Rig) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'finality-'));
-  const rig = new Rig(hooked, { dataDir: () => folder });
+  const rig = new Rig(hooked, { dataDir: () => mkdtempSync(join(folder, 'data-')) });
   try {
     await rig.start();
     return await work(rig);

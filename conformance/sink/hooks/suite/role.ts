@@ -2,8 +2,11 @@
 
 import * as z from 'zod';
 import { WITHOUT_POWER_LOSS } from '../../../../harness/power/coverage.ts';
+import type { Target } from '../../../../harness/process/targets/target.ts';
 import { defineRole } from '../../../../harness/role.ts';
+import { withSharedState } from '../../../../harness/runner/named-target.ts';
 import { ANY_TARGET } from '../../../../harness/runner/role-options.ts';
+import type { CreateHooks } from '../../../../kit/hooks/instance.ts';
 import { canReserve, isFile, sourceOf, urlOf } from '../../../../kit/hooks/open.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { REQUIREMENTS } from '../../requirements.ts';
@@ -16,6 +19,12 @@ import { KIT_GENERATOR } from './kit-run.ts';
 import { type HooksTarget, HooksTrial, SIGHTS, type Sight } from './trial.ts';
 
 const FORMS = 'write hooks:COMMAND, hooks:stdio:COMMAND, hooks:http://…, hooks:module:FILE or hooks:FILE.json';
+
+const COMMON = {
+  reachesUrls: true,
+  needsFolder: true,
+  start: () => Promise.reject(new Error('hooks speak no JSON-RPC')),
+};
 
 function targetOf(name: string, source: Source): Parsed<HooksTarget> {
   const { where, file, isPostOnly } = source;
@@ -39,6 +48,7 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
   ];
   const databases = spec?.database && new SharedServer(spec.database);
   return parsed({
+    ...COMMON,
     name,
     source,
     databases,
@@ -51,11 +61,28 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
     cannotCrash: url === undefined ? null : 'the hooks run already, so they cannot be killed: give their command',
     runsInHarness: where.startsWith('module:'),
     isElsewhere: url !== undefined,
-    reachesUrls: true,
-    needsFolder: true,
     severalAtOnce: url === undefined && typeof spec?.server?.port !== 'number',
-    start: () => Promise.reject(new Error('hooks speak no JSON-RPC')),
   });
+}
+
+function givenTarget(name: string, value: object): Parsed<Target> {
+  if (typeof value !== 'function')
+    return refused(
+      '',
+      'an object cannot be started again after a kill',
+      'give the function createHooks, which returns the hooks',
+    );
+  const target: HooksTarget = {
+    ...COMMON,
+    name,
+    source: { where: 'createHooks', isPostOnly: false },
+    databases: undefined,
+    create: value as CreateHooks,
+    cannotCrash: null,
+    runsInHarness: true,
+    severalAtOnce: true,
+  };
+  return parsed(withSharedState(target, 'hooks:module:FILE'));
 }
 
 const UNSEEN: Readonly<Record<Sight, string>> = {
@@ -80,6 +107,13 @@ export const HOOKS = defineRole({
   builtin: () => refused('', 'there are no built-in hooks', '`finality init hooks python` writes some'),
   generator: KIT_GENERATOR,
   own: (name) => targetOf(name, sourceOf(name)),
+  given: givenTarget,
+  onlyFor({ needs }) {
+    if (needs.includes('reverse')) return 'hooks with reverse';
+    return needs.includes('provider') || needs.includes('acts')
+      ? 'hooks whose provider or books the test sees'
+      : undefined;
+  },
   file: {
     of(name) {
       const source = sourceOf(name);

@@ -4,7 +4,6 @@ import type { Target } from '../../../../harness/process/targets/target.ts';
 import { type Identity, Trial, type TrialOptions } from '../../../../harness/trial.ts';
 import { preciseTime, sleep } from '../../../../io/clock.ts';
 import { NotApplicable, Unanswered } from '../../../../io/could-not-run.ts';
-import { canReserve } from '../../../../kit/hooks/open.ts';
 import { formOf, type Heard, hear } from '../../../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, hookFor, type Outcome } from '../../../../kit/sink/hooks.ts';
 import { keyOf } from '../../../../kit/sink/provider-key.ts';
@@ -63,7 +62,6 @@ export class HooksTrial extends Trial {
   readonly identity: Identity = { name: "the sink kit on the vendor's hooks", version: this.options.version };
   private readonly target = this.options.target as HooksTarget;
   readonly source = this.target.source;
-  readonly canReserve = canReserve(this.source);
   readonly provider: ProviderServer;
   lastAsked: string | undefined;
   sight: Sight | null;
@@ -118,6 +116,10 @@ export class HooksTrial extends Trial {
         await sleep(pause);
       }
     return 'answers';
+  }
+
+  get canReserve(): boolean {
+    return this.rig.canReserve;
   }
 
   get callsProvider(): boolean {

@@ -7,7 +7,7 @@ import { HOOKS_REASONS } from '../../../../properties/results/reasons/hooks.ts';
 import { sample } from '../../../level.ts';
 import { OnProvider } from './designs.ts';
 import { type Design, MUTANTS } from './mutants.ts';
-import { blamedIn, testDesign } from './run.ts';
+import { blamedIn, testDesign, testModule } from './run.ts';
 
 test.concurrent.each(sample(Object.entries(MUTANTS), 6))('%s', async (_, [hook, code, killedBy, design]) => {
   const { result, text } = await testDesign(design, { cases: [`hooks-${killedBy}`] });
@@ -45,7 +45,8 @@ describe('a module whose reverse sends nothing to the test provider', () => {
     const cases = ['hooks-plain', 'hooks-reverse'];
     const { exitCode, text } = await testDesign(design, { cases });
     expect([exitCode, text]).toEqual([0, expect.stringMatching(/reverse fails before.*misspelt/s)]);
-    expect((await testDesign(design, { cases }, 'reversible:')).exitCode).toBe(1);
+    const module = `export const createHooks = (setting) => Object.assign(new designs.OnProvider(setting), { reverse: ${reverse} });`;
+    expect((await testModule(module, { cases }, 'reversible:')).exitCode).toBe(1);
   });
 
   test('is blamed if it only says done', async () => {
@@ -64,8 +65,8 @@ describe('a module whose reverse sends nothing to the test provider', () => {
 });
 
 test('a module that is called reversible and has no reverse is unusable', async () => {
-  const { exitCode, text } = await testDesign(
-    (setting) => new OnProvider(setting),
+  const { exitCode, text } = await testModule(
+    'export const createHooks = (setting) => new designs.OnProvider(setting);',
     { cases: ['hooks-reverse'] },
     'reversible:',
   );

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { CreateHooks } from '../../../../kit/hooks/instance.ts';
 import type { ConformanceResult } from '../../../../properties/results/result.ts';
 import { type Conformance, runConformance } from '../../../../runs/library/conformance.ts';
 import type { ConformanceOptions } from '../../../../runs/library/conformance-plan.ts';
@@ -13,14 +14,15 @@ export async function inFolder<T>(work: (folder: string) => Promise<T>): Promise
   return work(folder).finally(() => rmSync(folder, { recursive: true, force: true }));
 }
 
-/** A module can only be named by its file, so one is written that hands over to the design. */
-export const testDesign = (design: Design, options: ConformanceOptions = {}, prefix = ''): Promise<Conformance> =>
-  inFolder(async (folder) => {
-    const file = join(folder, 'hooks.mjs');
-    Reflect.set(globalThis, folder, design);
-    writeFileSync(file, `export const createHooks = globalThis[${JSON.stringify(folder)}];`);
-    const run = runConformance('sink', `hooks:${prefix}module:${file}`, options);
-    return run.finally(() => Reflect.deleteProperty(globalThis, folder));
+export const testDesign = (design: Design, options: ConformanceOptions = {}): Promise<Conformance> =>
+  runConformance('hooks', design as CreateHooks, options);
+
+/** Runs the suite on a module with this text, which may use the classes of `designs.ts`. */
+export const testModule = (text: string, options: ConformanceOptions = {}, prefix = ''): Promise<Conformance> =>
+  inFolder((folder) => {
+    const file = join(folder, 'hooks.ts');
+    writeFileSync(file, `import * as designs from ${JSON.stringify(join(PROGRAMS, '../designs.ts'))};\n${text}`);
+    return runConformance('sink', `hooks:${prefix}module:${file}`, options);
   });
 
 /** Each hook that is blamed, with its reason. */

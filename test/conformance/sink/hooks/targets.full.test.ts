@@ -5,7 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { folder } from '../../../bin/folder.ts';
 import { IS_SEARCH } from '../../../search.ts';
-import { VARIANTS } from './mutants.ts';
+import { OnProvider } from './designs.ts';
+import type { Design } from './mutants.ts';
 import { testDesign } from './run.ts';
 import { shareOf } from './shares.ts';
 
@@ -191,6 +192,7 @@ test('hooks over HTTP that are started as stdio are unusable, and break no rule'
 });
 
 test('hooks that only post have the mitigation profile', async () => {
-  const { exitCode, result, text } = await testDesign(VARIANTS.onProvider ?? Object, {}, 'post-only:');
+  const design: Design = (setting) => Object.assign(new OnProvider(setting), { reserve: null, release: null });
+  const { exitCode, result, text } = await testDesign(design);
   expect([exitCode, result.profile], text).toEqual([0, 'mitigation']);
 });

@@ -1,0 +1,46 @@
+/** What the harness and the process of a module send each other, one message a line. */
+import { deserialize, serialize } from 'node:v8';
+import type { Thrown } from '../../../io/thrown.ts';
+import type { HooksSetting } from '../../../kit/hooks/instance.ts';
+import type { Heard } from '../../../kit/hooks/wire.ts';
+import type { HookCall, HookName } from '../../../kit/sink/hooks.ts';
+import type { Exception } from '../targets/target.ts';
+
+export type ToModule =
+  | { readonly type: 'create hooks'; readonly setting: HooksSetting }
+  | { readonly type: 'call'; readonly id: number; readonly hook: HookName; readonly call: HookCall }
+  | {
+      readonly type: 'create target';
+      readonly factory: string;
+      readonly dataDir: string;
+      readonly disk: ReadonlyMap<string, unknown>;
+    }
+  | { readonly type: 'rpc'; readonly message: object };
+
+export type FromModule =
+  | { readonly type: 'created'; readonly hooks: readonly string[] }
+  | { readonly type: 'response'; readonly id: number; readonly heard: Heard }
+  | { readonly type: 'rpc'; readonly message: unknown; readonly exception: Exception | undefined }
+  | { readonly type: 'set'; readonly key: string; readonly value: unknown }
+  | { readonly type: 'delete'; readonly key: string }
+  /** A value of `host.disk` would not come back as it was, as an instance of a class would not. */
+  | { readonly type: 'cannot copy' }
+  /** The process ends after this. */
+  | { readonly type: 'uncaught'; readonly thrown: Thrown };
+
+/** The module may print, so its process sends messages on this descriptor, and not on stdout. */
+export const CHANNEL = 4;
+
+/** Not JSON, since `host.disk` may have maps, dates and big integers. */
+export const lineOf = (message: ToModule | FromModule): string => `${serialize(message).toString('base64')}\n`;
+export const messageIn = <Message>(line: string): Message => deserialize(Buffer.from(line, 'base64'));
+
+/** A listener for the chunks of a stream. Half a line, which a killed process may leave, is never delivered. */
+export function reading<Message>(deliver: (message: Message) => void): (chunk: Buffer) => void {
+  let rest = '';
+  return (chunk) => {
+    const lines = (rest + chunk.toString('latin1')).split('\n');
+    rest = lines.pop() ?? '';
+    for (const line of lines) deliver(messageIn(line));
+  };
+}

@@ -1,0 +1,88 @@
+/** The process of a user's module: `module-host FILE CACHE_FOLDER`. It starts after every kill, so it imports little. */
+import { writeFileSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
+import { moduleAt } from '../../../io/module.ts';
+import { thrownOf } from '../../../io/thrown.ts';
+import { type CreateHooks, type HooksInstance, hookNamesOf, responseOf } from '../../../kit/hooks/instance.ts';
+import { type CreateTarget, ObjectLife } from '../targets/in-process.ts';
+import type { Wire } from '../wire/wire.ts';
+import { CHANNEL, type FromModule, lineOf, messageIn, reading, type ToModule } from './messages.ts';
+
+/** The module must not take these for its own arguments. */
+const [file = '', cacheFolder] = process.argv.splice(2);
+
+/** At once, so that a write to `host.disk` has left before anything that follows it. */
+const send = (message: FromModule): void => writeFileSync(CHANNEL, lineOf(message));
+
+function canCopy(message: FromModule): boolean {
+  try {
+    return isDeepStrictEqual(messageIn(lineOf(message)), message);
+  } catch {
+    return false;
+  }
+}
+
+/** Sends each change to the harness, which keeps the disk across kills. */
+class MirroredDisk extends Map<string, unknown> {
+  constructor(before: ReadonlyMap<string, unknown>) {
+    super();
+    for (const [key, value] of before) super.set(key, value);
+  }
+
+  override set(key: string, value: unknown): this {
+    const change = { type: 'set', key, value } as const;
+    send(canCopy(change) ? change : { type: 'cannot copy' });
+    return super.set(key, value);
+  }
+
+  override delete(key: string): boolean {
+    send({ type: 'delete', key });
+    return super.delete(key);
+  }
+
+  override clear(): void {
+    for (const key of this.keys()) this.delete(key);
+  }
+}
+
+async function exported<Factory>(...names: readonly string[]): Promise<Factory> {
+  const loaded = await moduleAt(file, cacheFolder);
+  const factory = names.map((name) => loaded[name]).find((each) => typeof each === 'function');
+  if (factory === undefined) throw new Error(`it exports no function ${names[0]}`);
+  return factory as Factory;
+}
+
+let hooks: HooksInstance;
+let wire: Wire;
+
+async function obey(message: ToModule): Promise<void> {
+  switch (message.type) {
+    case 'create hooks':
+      hooks = await (await exported<CreateHooks>('createHooks'))(message.setting);
+      return send({ type: 'created', hooks: hookNamesOf(hooks) });
+    case 'call':
+      return send({ type: 'response', id: message.id, heard: await responseOf(hooks, message.hook, message.call) });
+    case 'create target': {
+      const create: CreateTarget = async (host) => (await exported<CreateTarget>(message.factory, 'default'))(host);
+      const life = new ObjectLife(create, message.dataDir, new MirroredDisk(message.disk));
+      const forward = (rpc: unknown): void => send({ type: 'rpc', message: rpc, exception: life.exception });
+      wire = life.connect({ message: forward, trouble: () => {} });
+      return;
+    }
+    case 'rpc':
+      return wire.send(message.message);
+  }
+}
+
+function endAfter(error: unknown): void {
+  send({ type: 'uncaught', thrown: thrownOf(error) });
+  process.exit(1);
+}
+
+process.on('uncaughtException', endAfter);
+process.stdin.on(
+  'data',
+  reading<ToModule>((message) => void obey(message).catch(endAfter)),
+);
+/** The harness has ended, and an open pool must not keep this process alive. */
+process.stdin.on('end', () => process.exit());

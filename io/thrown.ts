@@ -1,0 +1,33 @@
+/** An exception in a user's code, as data that can cross a pipe and go into a report. */
+import { isAbsolute, relative } from 'node:path';
+import { decoded } from '../model/lenient.ts';
+import { IS_SOURCE, packaged } from './package-files.ts';
+
+export interface Thrown {
+  readonly message: string;
+  /** The frames in the user's own files, the innermost first, as `src/ledger.ts:23:5`. */
+  readonly stack: readonly string[];
+}
+
+const MAX_FRAMES = 6;
+const MAX_MESSAGE = 500;
+const FRAME = /^\s+at (?:.*? \(|async )?(file:\/\/)?(.+?)(:\d+:\d+)\)?$/;
+const OUR_FOLDERS = (IS_SOURCE ? ['io/', 'kit/', 'harness/', 'conformance/', 'runs/'] : ['dist/']).map(packaged);
+
+function ownFrame(line: string): readonly string[] {
+  const [, scheme, file = '', position] = FRAME.exec(line) ?? [];
+  const path = scheme === undefined ? file : decoded(file);
+  const isOurs = OUR_FOLDERS.some((folder) => path.startsWith(folder));
+  return isAbsolute(path) && !isOurs && !path.includes('/node_modules/') ? [`${relative('', path)}${position}`] : [];
+}
+
+export function thrownOf(error: unknown): Thrown {
+  const { message, code, stack = '' } = Object(error);
+  /** A connection that fails at several addresses has only a code. */
+  const said = String(message || code || error).slice(0, MAX_MESSAGE);
+  return { message: said, stack: String(stack).split('\n').flatMap(ownFrame).slice(0, MAX_FRAMES) };
+}
+
+/** Continues "post threw". */
+export const thrownText = ({ message, stack: [place] }: Thrown): string =>
+  place === undefined ? `"${message}"` : `"${message}" at ${place}`;

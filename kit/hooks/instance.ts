@@ -1,0 +1,38 @@
+/** Hooks in JavaScript: what `createHooks` is given, what it returns, and one call of that. */
+import { type Thrown, thrownOf } from '../../io/thrown.ts';
+import { kitHooks, type SinkHooks } from '../sink/hook-names.ts';
+import { type HookCall, type HookName, hookFor } from '../sink/hooks.ts';
+import type { Heard } from './wire.ts';
+
+export interface HooksSetting {
+  /** A folder that survives a kill. Under test it is empty at the start of each case. */
+  readonly dataDir: string;
+  /** Only under test: the URL of the test provider. */
+  readonly providerUrl: string;
+}
+
+/** `close` ends the connections and timers of this instance. A test calls it where it cannot kill a process. */
+export type HooksInstance = SinkHooks & { close?(): unknown };
+export type CreateHooks = (setting: HooksSetting) => HooksInstance | Promise<HooksInstance>;
+
+/** Those that it has, as the kit spells them. */
+export const hookNamesOf = (instance: HooksInstance): readonly string[] =>
+  Object.entries(kitHooks(instance)).flatMap(([name, hook]) => (typeof hook === 'function' ? name : []));
+
+export const unknownAfter = (thrown: Thrown): Heard => ({ outcome: 'unknown', why: thrown.message, thrown });
+
+/** For a test, which reports an exception with its stack, and a missing `return` as such. */
+export async function responseOf(instance: HooksInstance, hook: HookName, call: HookCall): Promise<Heard> {
+  try {
+    const answer = await kitHooks(instance)[hookFor(hook, call)]?.(call);
+    if (typeof answer === 'string') return { outcome: answer };
+    const { outcome, reference, why, acceptedAs } = Object(answer);
+    if (typeof outcome !== 'string') return { outcome: 'unknown', why: 'it returned no outcome, such as "done"' };
+    const given = Object.entries({ reference, why, acceptedAs }).filter(
+      ([, value]) => value !== undefined && value !== null,
+    );
+    return { outcome, ...Object.fromEntries(given.map(([name, value]) => [name, String(value)])) } as Heard;
+  } catch (error) {
+    return unknownAfter(thrownOf(error));
+  }
+}

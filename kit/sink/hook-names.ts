@@ -1,0 +1,62 @@
+/**
+ * Hooks in JavaScript have the same names as those over HTTP and stdio. The kit's own names, in `hooks.ts`, were released first, and
+ * keep working.
+ */
+import type { HookCall, Hooks } from './hooks.ts';
+import { keyOf } from './provider-key.ts';
+
+/** What every hook is given. docs/hooks.md explains the fields. */
+export interface HookFields extends HookCall {
+  /** It names one hold and its effect in all hooks. */
+  readonly key: string;
+  /** What `reserve` gave with done. It is empty if it gave none, or if its response never arrived. */
+  readonly reference: string;
+  /** How long the hold must last at least. */
+  readonly seconds: number;
+}
+
+type Hook<Name extends keyof Hooks> = (fields: HookFields) => ReturnType<NonNullable<Hooks[Name]>>;
+
+export type SinkHooks = {
+  readonly reserve?: Hook<'reserve'>;
+  readonly post: Hook<'post'>;
+  readonly release?: Hook<'release'>;
+  readonly reverse?: Hook<'reverse'>;
+} & ({ readonly lookup: Hook<'lookUp'> } | { readonly lookUp: Hook<'lookUp'> });
+
+export const fieldsOf = (call: HookCall): Pick<HookFields, 'key' | 'reference' | 'seconds'> => ({
+  key: keyOf(call),
+  reference: call.reservationReference,
+  seconds: Math.ceil(call.holdMs / 1000),
+});
+
+/** The `key` under which the hooks have made the effect that is reversed. */
+export const parentKeyOf = ({ parentKey = '', parentReservationId = '' }: HookCall): string =>
+  keyOf({ reservationId: parentReservationId, idempotencyKey: parentKey });
+
+const asDocumented = (call: HookCall): HookFields => ({
+  ...call,
+  ...fieldsOf(call),
+  ...(call.parent !== undefined && { parentKey: parentKeyOf(call) }),
+});
+
+/** Such hooks may send the whole call under an idempotency key, so its JSON must not change: the further fields are not enumerable. */
+function asReleased(call: HookCall): HookFields {
+  const further = Object.entries(fieldsOf(call)).map(([name, value]) => [name, { value, writable: true }]);
+  return Object.defineProperties({ ...call }, Object.fromEntries(further)) as HookFields;
+}
+
+/** The hooks as the kit calls them. What is no function stays as it is, for the caller to refuse. */
+export function kitHooks(given: SinkHooks): Hooks {
+  const hooks = Object(given);
+  const [lookUp, fieldsFor] = hooks.lookUp === undefined ? ['lookup', asDocumented] : ['lookUp', asReleased];
+  const named = (name: string) =>
+    typeof hooks[name] === 'function' ? (call: HookCall) => hooks[name](fieldsFor(call)) : hooks[name];
+  return {
+    reserve: named('reserve'),
+    post: named('post'),
+    release: named('release'),
+    lookUp: named(lookUp),
+    reverse: named('reverse'),
+  };
+}

@@ -1,0 +1,52 @@
+/** The message of a failed test in a test runner. It has no facts about the run, names options and not flags, and ends in code. */
+import type { ConformanceResult } from '../../properties/results/result.ts';
+import { oneLine } from '../characters.ts';
+import { conformanceChecks } from '../conformance-checks.ts';
+import { type Cause, causesOf, countedChecks, isExplained } from '../explanation/index.ts';
+import { PLAIN } from '../paint.ts';
+import { findingLines } from './failure.ts';
+
+export interface FailureStyle {
+  /** Every step is shown, and not only those that matter. */
+  readonly verbose?: boolean | undefined;
+  /** False leaves out the code of a regression test, for a caller that has its own way to repeat a failure. */
+  readonly withCode?: boolean;
+}
+
+/** Only these: the text may quote a command of the user's, whose flags stay as they are. */
+const FLAG =
+  /(?<![\w-])--(case|call-timeout|timeout|time-budget|runs|seed|depth|level|probe|power-loss|sources|schedule|corpus|search-only|max-failures|yes-sandbox|start-cmd|kill-cmd|verbose)(?![\w-])/g;
+
+const optionOf = (flag: string): string =>
+  flag === 'case' ? 'cases' : flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+
+export const withOptionNames = (text: string): string =>
+  text.replace(FLAG, (_, flag: string) => `\`${optionOf(flag)}\``);
+
+export function causeMessage(
+  { example: { explanation } }: Cause,
+  { verbose = false, withCode = true }: FailureStyle,
+): string {
+  const { harm, rules, steps, keySteps, replay } = explanation;
+  const hasMore = !verbose && keySteps.length < steps.length;
+  return [
+    oneLine(`${harm} (${rules.join(', ')})`),
+    ...findingLines(explanation, PLAIN, verbose),
+    ...(hasMore ? [`  More    \`verbose: true\` shows all ${steps.length} steps`] : []),
+    ...(withCode ? ['To keep it as a regression test:', `  ${oneLine(replay)}`] : []),
+  ].join('\n');
+}
+
+/** Why checks that count have no verdict, each reason once. */
+export function openMessages(result: ConformanceResult): readonly string[] {
+  const open = countedChecks(conformanceChecks(result)).filter(
+    (check) => check.required && check.verdict !== 'held' && !isExplained(check),
+  );
+  return [...new Set(open.map(({ why }) => withOptionNames(oneLine(why))))];
+}
+
+/** It is empty if the run has passed. */
+export function failureMessage(result: ConformanceResult, style: FailureStyle = {}): string {
+  const causes = causesOf(conformanceChecks(result)).map((cause) => causeMessage(cause, style));
+  return [...causes, ...openMessages(result)].join('\n\n');
+}
