@@ -5,7 +5,7 @@
  */
 import { type Account, changesAt } from '../check/accounts.ts';
 import type { Violation } from '../check/check.ts';
-import { EVENTS_PATH, formOf, routeOf, type Spec } from '../file/spec.ts';
+import { EVENTS_PATH, formOf, hasWorker, routeOf, type Spec } from '../file/spec.ts';
 import { countsOf } from '../history/counts.ts';
 import type { History } from '../history/history.ts';
 import { begins, Evidence, keyClashIn, replyOf, requestText, undoes } from './evidence.ts';
@@ -38,7 +38,7 @@ export function diagnose(violation: Violation, spec: Spec, history: History): Fi
     order: account === undefined ? undefined : order?.stableName,
     isAtProvider: account?.isAtProvider,
     ...adviceFor(violation, spec, history),
-    ...(mayWaitForTime && { fix: spec.worker === undefined ? IF_IT_WAITS_FOR_TIME : IF_IT_WAITS_FOR_JOB_OR_TIME }),
+    ...(mayWaitForTime && { fix: !hasWorker(spec) ? IF_IT_WAITS_FOR_TIME : IF_IT_WAITS_FOR_JOB_OR_TIME }),
   };
 }
 

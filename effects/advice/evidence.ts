@@ -10,6 +10,7 @@ import {
   callsIn,
   type Event,
   isFault,
+  isOwnCall,
   isRestart,
   NO_REPLY,
   PROGRAM,
@@ -75,7 +76,7 @@ export class Evidence {
   callsBetween(from: Event | undefined, to?: Event): readonly CallEvent[] {
     const { order } = this.context;
     const mayBeForOrder = ({ subject }: CallEvent) => order === null || subject === order || subject === '';
-    return callsIn(this.eventsBetween(from, to)).filter((call) => call.from === PROGRAM && mayBeForOrder(call));
+    return callsIn(this.eventsBetween(from, to)).filter((call) => isOwnCall(call) && mayBeForOrder(call));
   }
 
   /** The last call that reads the effect of `from`. */

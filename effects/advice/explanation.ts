@@ -1,7 +1,7 @@
 /** Explains the violations of one run: gives each a cause and a fix, and makes the rows of the trace. It cannot change the verdict. */
 import type { Violation } from '../check/check.ts';
 import type { Spec } from '../file/spec.ts';
-import { type CallEvent, CLIENT, callsIn, type Event, PROGRAM } from '../history/events.ts';
+import { type CallEvent, CLIENT, callsIn, type Event, isOwnCall } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import { deliveriesIn } from '../history/jobs.ts';
 import { lanesOf } from '../history/lanes.ts';
@@ -93,7 +93,7 @@ function bystandersIn(calls: readonly CallEvent[], findings: readonly Finding[])
   /** If the books disagree after an undo that did nothing, the effect itself may have been rightly made. */
   const isAboutFailedUndo = ({ rule, effect }: Finding, order: string) => {
     const undos = calls.filter(
-      (call) => call.from === PROGRAM && undoes(call) && call.effect === effect && call.subject === order,
+      (call) => isOwnCall(call) && undoes(call) && call.effect === effect && call.subject === order,
     );
     return rule === 'EFFECT-BOOKS' && undos.length > 0 && undos.every(({ changes }) => changes.length === 0);
   };

@@ -7,7 +7,16 @@
  */
 import { faultNamed } from '../../harness/search/faults.ts';
 import { isRead, type Route, routeOf, type Spec } from '../file/spec.ts';
-import { type CallEvent, type Change, callsIn, type Event, isWebhook, NO_REPLY, PROGRAM } from '../history/events.ts';
+import {
+  type CallEvent,
+  type Change,
+  callsIn,
+  type Event,
+  isOwnCall,
+  isWebhook,
+  NO_REPLY,
+  PROGRAM,
+} from '../history/events.ts';
 import { BACKGROUND, GIVEN, isOutsideRequests, type Lane, RECOVER } from '../history/lanes.ts';
 import { hasFailed, hasWritten, isBookkeeping, isRolledBack, isWrite, responseText } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
@@ -83,7 +92,7 @@ export class FailureContext {
     this.laneByCall = laneByCall;
     this.routes = affected.flatMap(({ at, routes }) => (at === undefined ? [] : routes));
     this.lanes = [...new Set(callsIn(events).map((call) => this.laneOf(call)))];
-    this.calls = callsIn(events).filter((call) => call.from === PROGRAM && !isBookkeeping(call));
+    this.calls = callsIn(events).filter((call) => isOwnCall(call) && !isBookkeeping(call));
     this.queryWords = wordsOfQuery(queries.join(' '));
     const changesProvider = ({ changes }: CallEvent) => changes.some(({ effect }) => effect === finding.effect);
     const changesRecord = (call: CallEvent) => this.touchesAffectedRecord(call) && hasWritten(call, events);

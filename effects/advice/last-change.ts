@@ -8,6 +8,7 @@
  */
 import { MAX_EXCERPT } from '../../model/excerpt.ts';
 import type { Effect } from '../file/spec.ts';
+import { hasWorker } from '../file/spec.ts';
 import { type CallEvent, callsIn, changesIn, type Event, isRestart, PROGRAM } from '../history/events.ts';
 import type { History, Span } from '../history/history.ts';
 import { closeOf, type Lane } from '../history/lanes.ts';
@@ -163,7 +164,7 @@ function lastChangeText(
     call.phase === 'background' || (call.status === 202 && endOf(call) < last.from);
   const mayHaveBackgroundWork =
     worksInBackground ||
-    failure.spec.worker !== undefined ||
+    hasWorker(failure.spec) ||
     hasChangedOutsideRequests ||
     callsIn(history.events).some(showsBackgroundWork);
 

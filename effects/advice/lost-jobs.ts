@@ -1,5 +1,6 @@
 /** Why the work of a queued job is not done, or is done only in part. Each function returns undefined unless it sees its pattern. */
 import { faultNamed } from '../../harness/search/faults.ts';
+import { hasWorker } from '../file/spec.ts';
 import { type CallEvent, isUnclear } from '../history/events.ts';
 import { type Delivery, isJobCall, isWorkerCrash, isWorkerRestart } from '../history/jobs.ts';
 import { doneAt, sentAt, timeOf } from '../history/time.ts';
@@ -19,7 +20,7 @@ const CAN_BE_LOST = [
 
 export function whyJobIsUndone(failure: FailureContext, deliveries: readonly Delivery[]): Explanation | undefined {
   const { spec, finding, calls, events } = failure;
-  if (spec.worker === undefined || !CAN_BE_LOST.includes(finding.rule)) return undefined;
+  if (!hasWorker(spec) || !CAN_BE_LOST.includes(finding.rule)) return undefined;
   const last = deliveries.toSorted((a, b) => beginningOf(a) - beginningOf(b)).at(-1);
   if (last !== undefined)
     return takenBeforeCommit(failure, last) ?? lostAtKill(failure, last) ?? droppedAfterError(failure, last);
@@ -46,7 +47,7 @@ function takenBeforeCommit(failure: FailureContext, delivery: Delivery): Explana
   const lastJobCall = work.at(-1);
   if (lastJobCall === undefined || failure.calls.some(({ fault }) => fault !== null)) return undefined;
   const isHeldWrite = (call: CallEvent) =>
-    call.worker === undefined &&
+    !call.isOfWorker &&
     call.isStatement === true &&
     call.access?.kind !== 'read' &&
     sentAt(call) < doneAt(lastJobCall) &&

@@ -5,7 +5,7 @@
 import { mayResolveLater, type Violation } from '../check/check.ts';
 import { SECOND } from '../file/lengths.ts';
 import { formOf, isFirst, isRead, type Spec } from '../file/spec.ts';
-import { type CallEvent, CLIENT, callsIn, type Event, type NoteEvent, PROGRAM } from '../history/events.ts';
+import { type CallEvent, CLIENT, callsIn, type Event, isOwnCall, type NoteEvent, PROGRAM } from '../history/events.ts';
 import { type History, hasFaultIn, type Snapshot, snapshotAt } from '../history/history.ts';
 import { isDuring } from '../history/lanes.ts';
 import { clockStep, endOf, isClockStep, passedIn } from '../history/time.ts';
@@ -124,11 +124,7 @@ export function withoutQueries(events: readonly Event[], { asides }: History): r
   const onlyReads = ({ access, verb, label }: CallEvent) =>
     access?.kind === 'read' || isRead(verb) || (verb === null && label.startsWith('GET '));
   const isOfQuery = (call: CallEvent) =>
-    call.from === PROGRAM &&
-    call.worker === undefined &&
-    call.fault === null &&
-    onlyReads(call) &&
-    isDuring('query', asides, call);
+    isOwnCall(call) && !call.isOfWorker && call.fault === null && onlyReads(call) && isDuring('query', asides, call);
   return events.filter((event) => event.type !== 'call' || !isOfQuery(event));
 }
 

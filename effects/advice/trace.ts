@@ -19,8 +19,6 @@ import {
   NO_REPLY,
   type NoteEvent,
   PROGRAM,
-  SECOND_WORKER,
-  WORKER,
 } from '../history/events.ts';
 import type { Lane } from '../history/lanes.ts';
 import { moneyText } from '../history/money.ts';
@@ -128,7 +126,7 @@ function momentOfNote(note: NoteEvent): Moment {
   const { kind, party, job, delayMs = 0 } = note;
   const text = delayMs < SECOND ? note.text : `${note.text} while ${passingText(delayMs)}`;
   const isTelling = party === CLIENT || party === CLOCK || kind === 'crash' || job !== undefined;
-  const lane = party === WORKER || party === SECOND_WORKER ? { lane: party } : {};
+  const lane = note.isOfWorker ? { lane: party } : {};
   return { at: timeOf(note), kind, from: party, to: null, text, result: '', changed: [], isTelling, ...lane };
 }
 

@@ -6,6 +6,7 @@ import {
   type CallEvent,
   type Event,
   isCrash,
+  isOwnCall,
   isRestart,
   NO_REPLY,
   type NoteEvent,
@@ -81,7 +82,7 @@ function noteText(note: NoteEvent, failure: FailureContext): string | undefined 
   if (note.job === undefined) return note.retold;
   /** A job that makes calls has a turn of its own. */
   const next = failure.events[failure.events.indexOf(note) + 1];
-  return next?.type === 'call' && next.from === PROGRAM ? undefined : `job ${note.job} ran`;
+  return next?.type === 'call' && isOwnCall(next) ? undefined : `job ${note.job} ran`;
 }
 
 /** What the program was doing during this step of the clock: " while the program was down", or " while pay waited at …". */

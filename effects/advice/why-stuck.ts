@@ -5,10 +5,10 @@ import {
   CLIENT,
   callsIn,
   type Event,
+  isOwnCall,
   isRestart,
   isUnclear,
   lockedOutAt,
-  PROGRAM,
 } from '../history/events.ts';
 import type { Limit } from '../history/history.ts';
 import { keyClashIn, replyOf, requestText } from './evidence.ts';
@@ -20,7 +20,7 @@ export function whyStuck(events: readonly Event[], { limits }: Spec, limit: Limi
   const lockedOut = lockedOutAt(events);
   if (lockedOut !== undefined) return advise('redis/lock-left', { statement: lockedOut.label });
 
-  const calls = callsIn(events).filter(({ from }) => from === PROGRAM);
+  const calls = callsIn(events).filter(isOwnCall);
   const last = calls.at(-1);
   const lastRestart = events.findLastIndex(isRestart);
   const isSilentSinceRestart = lastRestart >= 0 && (last === undefined || events.indexOf(last) < lastRestart);

@@ -11,7 +11,7 @@ import {
   changesIn,
   type Event,
   hasStoredError,
-  PROGRAM,
+  isOwnCall,
   requestsFor,
 } from '../history/events.ts';
 import {
@@ -76,7 +76,7 @@ const isAbout = (effect: Effect, order: Order, about: { effect: string | null; s
 function isCallFor(effect: Effect, order: Order, event: Event): boolean {
   if (event.type === 'note') return false;
   const call = event.type === 'late' ? event.call : event;
-  return call.from === PROGRAM && isAbout(effect, order, call);
+  return isOwnCall(call) && isAbout(effect, order, call);
 }
 
 /** What had happened to the effect when the snapshot was taken. At a provider, the snapshot `end` stands for all events. */

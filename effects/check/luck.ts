@@ -5,7 +5,7 @@
  * The rules look only at what is left in the end. Here every call for an effect is translated into the observations of a saga,
  * so that the monitors of `properties/saga` can check the way there.
  */
-import { isFirst, isInverse, isRead, type Spec } from '../file/spec.ts';
+import { hasWorker, isFirst, isInverse, isRead, type Spec } from '../file/spec.ts';
 import { type CallEvent, callsIn, changesIn, type Event } from '../history/events.ts';
 import type { Account } from './accounts.ts';
 import { type Observed, violatedBySaga } from './monitors.ts';
@@ -36,8 +36,8 @@ export function luckIn(account: Account, spec: Spec): readonly string[] {
 }
 
 /** The end of the saga, if the program has reported an outcome. A worker that has given its job up has reported none. */
-function reportedEndOf({ expected }: Account, { worker }: Spec): readonly Observed[] {
-  const mayHaveGivenUp = expected === 'settled' && worker !== undefined;
+function reportedEndOf({ expected }: Account, spec: Spec): readonly Observed[] {
+  const mayHaveGivenUp = expected === 'settled' && hasWorker(spec);
   if (expected === 'open' || mayHaveGivenUp) return [];
   return [[{ type: 'saga.closed', state: expected === 'gone' ? 'compensated' : 'success' }]];
 }

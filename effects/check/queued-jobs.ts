@@ -5,9 +5,9 @@
  */
 import { faultNamed, QUIRKS } from '../../harness/search/faults.ts';
 import { actionsBefore } from '../file/flows.ts';
-import { isRead, routeOf, type Spec } from '../file/spec.ts';
+import { hasWorker, isRead, routeOf, type Spec } from '../file/spec.ts';
 import { stateOf } from '../history/counts.ts';
-import { type CallEvent, callsIn, isToOwnStore, isUnclear, PROGRAM, requestsFor } from '../history/events.ts';
+import { type CallEvent, callsIn, isOwnCall, isToOwnStore, isUnclear, requestsFor } from '../history/events.ts';
 import { type History, inOrderOfBeginning, type Operation, snapshotAt, wasRefused } from '../history/history.ts';
 import { hasWritten } from '../history/statements.ts';
 import { endOf, timeOf } from '../history/time.ts';
@@ -21,10 +21,10 @@ const ACCEPTED = 202;
  * to the server.
  */
 export function isPromisedJob(operation: Operation, spec: Spec, history: History): boolean {
-  if (spec.worker === undefined || operation.isPending !== true || operation.hasLateWebhooks) return false;
+  if (!hasWorker(spec) || operation.isPending !== true || operation.hasLateWebhooks) return false;
   const hasCompetitor = history.operations.some((other) => mayCompete(other, operation, spec));
   const hasFaultOutsideJob = callsIn(history.events).some(
-    (call) => call.fault !== null && call.worker === undefined && !isToOwnStore(call),
+    (call) => call.fault !== null && !call.isOfWorker && !isToOwnStore(call),
   );
   return !history.hasClockJumped && !hasCompetitor && !hasFaultOutsideJob;
 }
@@ -44,7 +44,7 @@ function mayCompete(other: Operation, pending: Operation, spec: Spec): boolean {
 /** Why the job of a successful operation may have ended without its effect; undefined if it must have it. */
 export function excuseFor(operation: Operation, spec: Spec, history: History): 'declined' | 'given up' | undefined {
   const calls = providerWritesOfJob(operation, history);
-  const isOnlyAccepted = spec.worker !== undefined && promisesOnlyJob(operation, spec, history);
+  const isOnlyAccepted = hasWorker(spec) && promisesOnlyJob(operation, spec, history);
   /** `QUIRKS` are the faults that only some providers have. They count as the provider's decision too. */
   const isDeclined = ({ fault }: CallEvent) => fault === 'refused' || QUIRKS.some((quirk) => quirk === fault);
   if (isOnlyAccepted && calls.some(isDeclined)) return 'declined';
@@ -54,7 +54,7 @@ export function excuseFor(operation: Operation, spec: Spec, history: History): '
   /** Any program may give up in the long outage. In the usual one, it may only if it has promised no more than to queue the job. */
   if (finalError.wasRetriedInOutage && (isOnlyAccepted || history.hasLongOutage)) return 'given up';
   /** After `pending`, the worker may also give up at once, provided that it records the failure. */
-  const isOutcomeOpen = operation.wasPending === true && spec.worker !== undefined;
+  const isOutcomeOpen = operation.wasPending === true && hasWorker(spec);
   return isOutcomeOpen && isFailureRecorded(finalError.call, operation, spec, history) ? 'given up' : undefined;
 }
 
@@ -102,11 +102,9 @@ function providerWritesOfJob(operation: Operation, history: History): readonly C
   const workerCountsFrom =
     firstRequest !== undefined && saysOnlyAccepted(operation, history) ? timeOf(firstRequest) : respondedAt;
   const isOfJob = (call: CallEvent) =>
-    call.worker === undefined
-      ? call.phase === 'background' && timeOf(call) > respondedAt
-      : timeOf(call) > workerCountsFrom;
+    !call.isOfWorker ? call.phase === 'background' && timeOf(call) > respondedAt : timeOf(call) > workerCountsFrom;
   return callsIn(history.events).filter((call) => {
-    const isWrite = call.from === PROGRAM && call.verb !== null && !isRead(call.verb);
+    const isWrite = isOwnCall(call) && call.verb !== null && !isRead(call.verb);
     const isOfOrder = operation.order === null || call.subject === operation.order;
     return isWrite && isOfOrder && isOfJob(call);
   });

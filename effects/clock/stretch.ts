@@ -10,7 +10,7 @@ export interface Wait {
   /** It ends once there has been no news for so long. */
   readonly calmMs?: number;
   /** It ends at once when this settles, even if the program is at work. */
-  readonly until?: Promise<unknown>;
+  readonly until?: Promise<unknown> | undefined;
   /** Asked whenever the program is at rest. */
   readonly isOver?: (() => boolean) | undefined;
   /** Awaited whenever the program is at rest, before `isOver` is asked. No time passes for this wait meanwhile. */

@@ -12,8 +12,9 @@ import { nearHorizonOf } from '../file/horizon.ts';
 import { FEW_STOPS, type Grain, JUMPS, msOf, STOPS } from '../file/lengths.ts';
 import { longestDowntimeOf, longestHoldOf, retryWindowOf } from '../file/lifetimes.ts';
 import { allowed, type Effect } from '../file/spec.ts';
-import { CLOCK, changesIn, type NoteEvent, PROGRAM, type WorkerName } from '../history/events.ts';
+import { CLOCK, changesIn, type NoteEvent, PROGRAM } from '../history/events.ts';
 import { isProviderWrite, parsePoint, withCompanion } from '../history/points.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
 import { jobsOf, type ScheduledJob, type Watched, watchJob } from './jobs.ts';
 import type { Scheduled, Scheduler, Waiter } from './scheduler.ts';
@@ -25,11 +26,11 @@ interface Host extends Pick<Scheduled, 'signal' | 'record' | 'pause'>, Watched {
   readonly schedule: FaultSchedule;
   readonly values: Values;
   readonly faults: { readonly injectedCount: number };
-  readonly deployment: { readonly dir: string; readonly commands: Program[] };
+  readonly deployment: { readonly dir: string; readonly front: Instance };
   readonly races: { releaseHeldJobs(): void };
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   start(command: string, own: Readonly<Record<string, string>>, values: Values): Program;
-  killCaller(worker: WorkerName | undefined): Promise<void>;
+  killCaller(caller: Instance): Promise<void>;
 }
 
 type Hooks = Pick<SchedulerWait, 'isOver' | 'atRest' | 'nextStopMs' | 'grain'>;
@@ -108,13 +109,13 @@ export class Time {
     return this.run.scheduler.holding((waiter) => this.jump(`holds ${what}`, holdMs, { isOver: isGone }, waiter));
   }
 
-  /** Kills the server or that worker, which stays down during the jump. `hangUp` ends its call, which may hold a lock. */
-  crash(hangUp: () => void, worker?: WorkerName): Promise<void> {
+  /** Kills the instance, which stays down during the jump. `hangUp` ends its call, which may hold a lock. */
+  crash(hangUp: () => void, caller = this.run.deployment.front): Promise<void> {
     const most = longestDowntimeOf(this.run.spec);
     this.downtime = this.run.scheduler.holding(async (waiter) => {
-      await this.run.killCaller(worker);
+      await this.run.killCaller(caller);
       hangUp();
-      await this.jump(`keeps the ${worker ?? PROGRAM} down`, most, {}, waiter);
+      await this.jump(`keeps the ${caller.name} down`, most, {}, waiter);
     });
     return this.downtime;
   }
@@ -196,7 +197,7 @@ export class Time {
     run.record({ type: 'note', kind: 'other', party: PROGRAM, job: name, text: `runs its job "${name}"` });
     const program = run.start(command, place[0] === 'recover' ? {} : (run.spec.server?.env ?? {}), run.values);
     program.process.child.stdin?.end();
-    for (const list of [this.started, run.deployment.commands]) list.push(program);
+    for (const list of [this.started, run.deployment.front.commands]) list.push(program);
     running.set(command, program);
     this.startedJob = job;
     await waiter.advance({ mostMs: 0 });

@@ -4,11 +4,12 @@ import type { FaultName } from '../../harness/search/faults.ts';
 import type { Point } from '../../harness/search/tree.ts';
 import type { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
-import type { Time } from '../clock/time.ts';
 import type { Lookups } from '../file/lookups.ts';
 import type { Spec } from '../file/spec.ts';
-import type { Branch, Event, Exposure, Phase, WorkerName } from '../history/events.ts';
-import type { Arrival } from '../sandbox/callers.ts';
+import type { Branch, Event, Phase } from '../history/events.ts';
+import type { FaultPath } from '../messages/fault-path.ts';
+import type { Arrival } from '../messages/message.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import type { Site } from '../sandbox/site.ts';
 import type { Kind } from './statements.ts';
 
@@ -16,23 +17,20 @@ export interface Host {
   readonly spec: Spec;
   readonly site: Site;
   readonly schedule: readonly { readonly at: string; readonly fault: FaultName }[];
-  readonly deployment: { readonly credentials: { add(secret: string): void } };
+  readonly deployment: { readonly credentials: { add(secret: string): void }; callerOf(socket: Socket): Instance };
   readonly lookups: Lookups;
   readonly root: { readonly points: readonly Point[] } | undefined;
-  readonly incarnation: number;
+  readonly path: FaultPath;
   readonly scheduler: Scheduler;
-  readonly time: Time | undefined;
   readonly phase: Phase | undefined;
   /** Faults are being tried. */
   readonly isTrying: boolean;
   /** Statements are recorded although no faults are tried, as those of an earlier action are. */
   readonly isRecordingStatements: boolean;
-  exposureAt(place: string, faults: readonly FaultName[]): Exposure;
   scrubbed(text: string): string;
   helper(name: string, command: string, values: undefined, patience: number): Promise<string>;
-  /** Awaited before a statement is let through. A race may hold it there. */
+  /** A race may hold a statement there. */
   meet(arrival: Arrival): Promise<void>;
-  readonly workers: { ownerOf(socket: Socket): WorkerName | undefined };
   readonly polls: {
     noticeCall(place: string): void;
     noticeChange(place: string): void;
@@ -43,12 +41,8 @@ export interface Host {
     learnRoutine(placeOrFingerprint: string): void;
     isRoutine(placeOrFingerprint: string): boolean;
   };
-  faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   record(event: Event): void;
   refuse(error: CouldNotRun): void;
-  disturbed(ms: number): void;
-  /** Kills that worker, or else the process that serves. */
-  killCaller(worker: WorkerName | undefined): Promise<void>;
 }
 
 /** A statement as a fault point. `call` names it in a schedule, and `label` in a report. */

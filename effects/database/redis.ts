@@ -4,15 +4,15 @@ import { connect, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Process } from '../../io/launch/process.ts';
-import type { CallEvent, StatementResponse, WorkerName } from '../history/events.ts';
+import type { CallEvent, StatementResponse } from '../history/events.ts';
 import { removesItem } from '../history/jobs.ts';
 import { placeOfStatement } from '../history/points.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import { answerOf, claimIn, keysAwaitedBy, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';
 import type { Host } from './host.ts';
 import { lastWords, premisesIn, START_MS } from './premises.ts';
 import { encoded, passRedis, type Request, type Words } from './redis-wire.ts';
-import { statementEvent } from './statement-faults.ts';
 import { nameOf } from './statements.ts';
 import { Store } from './store.ts';
 
@@ -24,12 +24,12 @@ const MAX_LEASE_MS = 15 * 60_000;
 export class Redis extends Store {
   readonly member = 'redis';
   private readonly processes: Process[] = [];
-  /** For each key that was set by NX, the start of the program that knows that it has set it. */
-  private readonly holders = new Map<string, number | undefined>();
+  /** For each key that was set by NX, the start of an instance that knows that it has set it. */
+  private readonly holders = new Map<string, { readonly caller: Instance; readonly incarnation: number } | undefined>();
   /** The connections on which a command is being dealt with, and whether another has come since. */
   private readonly busy = new Map<Socket, boolean>();
   /** The workers that have removed a job by a blocking command, and have written nothing since. */
-  private readonly poppers = new Set<WorkerName | undefined>();
+  private readonly poppers = new Set<string>();
   private path = '';
   private kept: Promise<boolean> | undefined;
 
@@ -112,19 +112,19 @@ export class Redis extends Store {
     const event = await this.deal(
       { text, isInTransaction: false, send: sent, fail: failed },
       near,
-      ({ scrubbed, workers }) => {
+      ({ scrubbed, deployment }) => {
         const shapes = commands.map((words) => shapeOfCommand(words, scrubbed));
         const label = nameOf(shapes.join('; '));
         return {
           call: placeOfStatement(this.member, label),
           label,
           kind,
-          followsPop: this.poppers.has(workers.ownerOf(near)),
+          followsPop: this.poppers.has(deployment.callerOf(near).name),
           tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []),
         };
       },
     );
-    if (kind === 'write' && event !== undefined && event.isRoutine !== true) this.poppers.delete(event.worker);
+    if (kind === 'write' && event !== undefined && event.isRoutine !== true) this.poppers.delete(event.from);
     if (
       isRefused ||
       event?.fault === 'request-lost' ||
@@ -133,7 +133,7 @@ export class Redis extends Store {
     )
       return this.noticeFailedRelease(commands);
     const key = claimIn(commands[0] ?? []);
-    if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, ask);
+    if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, near, ask);
   }
 
   /** A blocking command is no fault point, since it may have been sent long before. A report must still show that it took a job. */
@@ -141,15 +141,19 @@ export class Redis extends Store {
     const { host, member } = this;
     const isWatched = host !== undefined && (host.isTrying || host.phase !== undefined || host.isRecordingStatements);
     const keys = keysAwaitedBy(words);
-    if (!isWatched || keys.length === 0 || response.kind !== 'value' || host.workers.ownerOf(near) === undefined)
-      return;
+    if (!isWatched || keys.length === 0 || response.kind !== 'value') return;
+    const caller = host.deployment.callerOf(near);
+    if (!caller.isWorker) return;
     const tables = keys.map((key) => shapeOfKey(host.scrubbed(key)));
     /** Some libraries shuffle their queues, and add keys for priorities that cannot be printed. */
     const label = `${words[0]} ${tables.filter((key) => key !== '?').toSorted()[0] ?? '?'}`;
-    const event = statementEvent({ host, member, near }, { label, kind: 'write', tables }, false);
-    if (removesItem(event)) this.poppers.add(event.worker);
+    const event = host.path.eventOf({ caller, callee: member, label });
+    if (removesItem(event)) this.poppers.add(event.from);
     host.record({
       ...event,
+      isStatement: true,
+      access: { kind: 'write', tables, connection: near.remotePort, isInTransaction: false },
+      outcome: 'ok',
       response,
       reply: response.text,
       isRoutine: true,
@@ -171,11 +175,16 @@ export class Redis extends Store {
   }
 
   /** A lock that nobody will release turns one try away. Then time passes for it, so that the next try shows what follows. */
-  private async watchLock(key: string, event: CallEvent, ask: Request['ask']): Promise<void> {
+  private async watchLock(key: string, event: CallEvent, near: Socket, ask: Request['ask']): Promise<void> {
+    const caller = this.host?.deployment.callerOf(near);
     if (event.fault !== null || event.response?.kind === 'ok')
-      return void this.holders.set(key, event.fault === null ? event.incarnation : undefined);
+      return void this.holders.set(
+        key,
+        event.fault === null ? caller && { caller, incarnation: event.incarnation } : undefined,
+      );
     const ttl = Number((await ask(['PTTL', key])).slice(1));
-    const isOrphan = this.holders.has(key) && this.holders.get(key) !== event.incarnation;
+    const holder = this.holders.get(key);
+    const isOrphan = holder === undefined ? this.holders.has(key) : holder.incarnation < holder.caller.incarnation;
     if (ttl === -1) Object.assign(event, { lock: 'lasts', reply: `${event.reply}; the key has no expiry` });
     if (!isOrphan || ttl < 0 || ttl > MAX_LEASE_MS) return;
     Object.assign(event, { lock: 'lapses', reply: `${event.reply}; its holder is gone, and the key then expires` });

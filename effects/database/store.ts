@@ -6,7 +6,7 @@ import type { CallEvent } from '../history/events.ts';
 import type { Site } from '../sandbox/site.ts';
 import type { Account, Statement } from './engine.ts';
 import type { Host, Named } from './host.ts';
-import { passStatement } from './statement-faults.ts';
+import { passStatement } from './statement-messages.ts';
 
 export abstract class Store {
   /** Its member in the file, which also begins its placeholders and is its name in a report. */

@@ -9,15 +9,17 @@
 import { preciseTime } from '../../io/clock.ts';
 import { check, type Violation } from '../check/check.ts';
 import type { Action, Effect } from '../file/spec.ts';
-import { type CallEvent, callsIn, type WorkerName } from '../history/events.ts';
+import { hasWorker } from '../file/spec.ts';
+import { type CallEvent, callsIn } from '../history/events.ts';
 import type { Snapshot } from '../history/history.ts';
 import { isAtTransaction } from '../history/points.ts';
 import type { Sighting } from '../history/records.ts';
 import { decidesBranch } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
+import type { Arrival } from '../messages/message.ts';
 import type { Call } from '../provider/request.ts';
-import type { Arrival } from '../sandbox/callers.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import type { ClientOf } from './client.ts';
 import { faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
 import { type Attempt, ClientPool } from './client-pool.ts';
@@ -56,8 +58,8 @@ export class ActionDriver implements Driver {
     this.meeting = new Meeting(this.session, this.clients, this.tested);
   }
 
-  subjectOf(call: Call, worker?: WorkerName): string {
-    return this.clients.subjectOf(call, worker !== undefined);
+  subjectOf(call: Call, caller?: Instance): string {
+    return this.clients.subjectOf(call, caller?.isWorker === true);
   }
 
   sight(record: Effect): Promise<Sighting['values']> {
@@ -70,7 +72,7 @@ export class ActionDriver implements Driver {
 
   async run(): Promise<Recording> {
     const { context, clients, tested, meeting } = this;
-    await this.session.process.ensureRunning();
+    await context.supervisor.ensureRunning();
     const scope = await this.prepareAndSend();
     context.races.resumeWorker();
     await context.faults.within(scope, async () => {
@@ -84,7 +86,7 @@ export class ActionDriver implements Driver {
     const outcomes = clients.attempts.map((attempt) => attempt.outcomes);
     return {
       ...this.recorded(),
-      ending: JSON.stringify([context.incarnation, meeting.points.met?.name, outcomes]),
+      ending: JSON.stringify([context.supervisor.restarts, meeting.points.met?.name, outcomes]),
       warnings: [...meeting.warnings, ...this.unkeptPromises()],
       isDone: tested.outcomes.do === 'ok',
       spared: this.spared,
@@ -155,16 +157,16 @@ export class ActionDriver implements Driver {
     /** The fault `time-passes` may kill the server after its response, and keep it down. No call is open that must be hung up. */
     if (context.target !== undefined && time?.at('answer', ['downtime'], this.tested.effect)) {
       await time.crash(() => {});
-      await session.process.ensureRunning();
+      await context.supervisor.ensureRunning();
     }
     const firstPointOfHorizon = points.length;
     if (!context.isHurried || (await faults.within(null, () => this.violationsNow())).length > 0) {
-      if (context.isHurried) await session.process.awaitIdle();
+      if (context.isHurried) await context.supervisor.awaitIdle();
       await session.background.passHorizon();
       /** A rival may have met a late job. */
       await faults.within(null, () => this.finishMeeting());
     }
-    if (context.spec.worker === undefined && !this.hasMadeEffectSince(respondedAt))
+    if (!hasWorker(context.spec) && !this.hasMadeEffectSince(respondedAt))
       this.spared = [...beforeDowntime, ...points.slice(firstPointOfHorizon)]
         .map(({ id }) => id)
         .filter((id) => !isAtTransaction(id));
@@ -203,8 +205,8 @@ export class ActionDriver implements Driver {
       clients.acting = clients.customers;
       await session.deliveries.drain();
       await session.awaitWorker();
-      const hasSettled = context.isHurried || context.spec.worker !== undefined;
-      await (hasSettled ? session.process.ensureRunning() : session.process.awaitIdle());
+      const hasSettled = context.isHurried || hasWorker(context.spec);
+      await (hasSettled ? context.supervisor.ensureRunning() : context.supervisor.awaitIdle());
       await meeting.rivalEnded;
     } while (meeting.unfinished !== undefined);
   }

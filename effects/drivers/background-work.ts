@@ -13,6 +13,7 @@ import type { Stretch, Wait } from '../clock/stretch.ts';
 import { Turns } from '../clock/turns.ts';
 import { horizonOf, nearHorizonOf, repairTimeOf } from '../file/horizon.ts';
 import { type Grain, lengthText } from '../file/lengths.ts';
+import { hasWorker } from '../file/spec.ts';
 import { CLIENT, callsIn, changesIn, isFault, PROGRAM } from '../history/events.ts';
 import { gapBefore } from '../history/gaps.ts';
 import { firstJobCallIn, hasFaultAtWorker } from '../history/jobs.ts';
@@ -48,10 +49,10 @@ export class BackgroundWork {
     const { context } = this;
     context.races.resumeWorker();
     context.provider.pages.letCustomersPay();
-    const hasNothingHappened = this.progress + context.incarnation === this.awaitedProgress;
+    const hasNothingHappened = this.progress + context.supervisor.restarts === this.awaitedProgress;
     if (hasNothingHappened) return;
     await this.awaitEndOf(isUnfinished, () => this.patienceMs);
-    this.awaitedProgress = this.observer.isKeepingBack() ? -1 : this.progress + context.incarnation;
+    this.awaitedProgress = this.observer.isKeepingBack() ? -1 : this.progress + context.supervisor.restarts;
   }
 
   /** Waits for the run's gap before a request of this action or resource. */
@@ -131,10 +132,10 @@ export class BackgroundWork {
     const background = () => callsIn(events).filter(({ phase }) => phase === 'background');
     const awaitsFirstJob = () =>
       context.isFaultless &&
-      spec.worker !== undefined &&
+      hasWorker(spec) &&
       isQueued(context.history(observer.recorded())) &&
       firstJobCallIn(events) === undefined;
-    const awaitsFault = () => spec.worker !== undefined && faults.injectedCount === 0 && schedule.length > 0;
+    const awaitsFault = () => hasWorker(spec) && faults.injectedCount === 0 && schedule.length > 0;
     if (!this.hasWaitedInVain && (awaitsFirstJob() || awaitsFault())) {
       await this.advance({
         mostMs: Math.max(repairMs, runMs),
@@ -149,7 +150,7 @@ export class BackgroundWork {
     /** Any server may have a timer that has not fired yet. Only after a power cut is a missing write taken for lost at once. */
     const mayHaveTimer = spec.server !== undefined && context.deployment.machine === undefined;
     if (mayHaveTimer) await this.awaitEndOf(isUnfinished, () => this.patienceMs);
-    const mayRepair = spec.worker !== undefined || background().some(({ isStatement }) => !isStatement);
+    const mayRepair = hasWorker(spec) || background().some(({ isStatement }) => !isStatement);
     if (mayRepair && !this.hasWaitedInVain) await this.awaitEndOf(isUnmended, () => repairMs);
   }
 
@@ -200,7 +201,7 @@ export class BackgroundWork {
     if (reading instanceof CouldNotRun) return !violationsWithoutRecords(context, observer).some(isFinal);
     observer.keep({ ...reading, moment: 'before-clock' });
     /** Without a worker, `pending` promises nothing after a fault. Until then it does, since nothing else can stop the work. */
-    const countsPendingAsDone = context.spec.worker === undefined && context.faults.injectedCount === 0;
+    const countsPendingAsDone = !hasWorker(context.spec) && context.faults.injectedCount === 0;
     const hasPrepared = (await context.database?.hasPrepared()) === true;
     const violations = violationsAt(reading, context, observer, { countsPendingAsDone, hasPrepared });
     return violations.some(isAwaited) && !violations.some(isFinal);
@@ -209,7 +210,7 @@ export class BackgroundWork {
   /** A job may need many wakes of its process, and a race is timed by when it began. So its steps are not coarse. */
   private grainFor(awaitsJob: boolean): Grain {
     const { grain, spec } = this.context;
-    return grain === 'coarse' && (awaitsJob || spec.worker !== undefined) ? 'medium' : grain;
+    return grain === 'coarse' && (awaitsJob || hasWorker(spec)) ? 'medium' : grain;
   }
 
   /** A long wait in the background. */

@@ -6,7 +6,7 @@
 import { CLIENT_FAULTS, type ClientFaultName } from '../../harness/search/faults.ts';
 import { jsonText, parseExactly } from '../../io/exact-json.ts';
 import { leavesOf } from '../../io/values.ts';
-import { allowed, type Effect, isFirst, routeOf, type Spec, type WritingVerb } from '../file/spec.ts';
+import { allowed, type Effect, hasWorker, isFirst, routeOf, type Spec, type WritingVerb } from '../file/spec.ts';
 import type { Outcome } from '../history/events.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
 import type { Session } from './session.ts';
@@ -168,7 +168,7 @@ const afterSuccess =
   async (step) => {
     const { session, order, verb } = step;
     const outcome = await session.sendUntilClear(order, verb);
-    const isQueued = order.isPending === true && session.context.spec.worker !== undefined;
+    const isQueued = order.isPending === true && hasWorker(session.context.spec);
     return (outcome === 'ok' || isQueued) && act(step);
   };
 
@@ -231,7 +231,7 @@ const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
     act: afterSuccess(async ({ session, order, verb, isIntact }) => {
       /** In the middle of a job, only luck would say where the kill hits the worker. */
       await session.awaitWorker();
-      await Promise.all([session.context.processes.kill(), session.context.workers.kill()]);
+      await session.context.supervisor.kill();
       /** An action that is a command has left nothing to kill. */
       if (session.context.target === undefined) await cutPowerAfter('its command has ended', session.context);
       await session.awaitWorker();
@@ -242,7 +242,7 @@ const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
     applies: canKill,
     async act(step) {
       const { context } = step.session;
-      await sendAndInterrupt(step, () => context.killCaller(undefined));
+      await sendAndInterrupt(step, () => context.killCaller());
       await context.until(context.provider.idle());
     },
   },

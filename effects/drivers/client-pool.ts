@@ -345,7 +345,7 @@ export class ClientPool {
   private async retryUnlessBooked(attempt: Attempt): Promise<void> {
     const { context, session } = this;
     const isBooked = await context.faults.within(null, async () => {
-      await session.process.ensureRunning();
+      await context.supervisor.ensureRunning();
       await settle(context);
       return this.records.isBooked(attempt.effect, attempt.customer);
     });

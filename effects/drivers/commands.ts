@@ -11,7 +11,7 @@ function startCommand(context: RunContext, command: string, { values }: Message)
   /** If the command is a scheduled job, the report warns when it never changes anything. */
   const stopWatchingJob = watchJob(context, command);
   const program = context.start(command, context.spec.server?.env ?? {}, values);
-  context.deployment.commands.push(program);
+  context.deployment.front.commands.push(program);
   program.process.child.stdin?.end();
   const answer = program.exited.then(({ code }): Answer => {
     stopWatchingJob();

@@ -14,7 +14,7 @@ import { excerpt } from '../../model/excerpt.ts';
 import type { Wait } from '../clock/time.ts';
 import { DAY } from '../file/lengths.ts';
 import { allowed, type Service } from '../file/spec.ts';
-import { type CallEvent, NO_REPLY, outcomeOfStatus, PROGRAM } from '../history/events.ts';
+import { BLANK_CALL, type CallEvent, NO_REPLY, outcomeOfStatus, PROGRAM } from '../history/events.ts';
 import type { News } from '../provider/ledger.ts';
 import type { WebhookEvent } from '../provider/presets/preset.ts';
 import type { Outbox } from '../provider/provider.ts';
@@ -245,7 +245,7 @@ export class Deliveries implements Outbox {
     } else this.open = webhook;
     const isAcknowledged = (await context.until(Promise.all(sends.map((send) => send())))).includes(true);
     this.open = undefined;
-    if (fault === 'kill-after-ack' || fault === 'kill-before-ack') await context.killCaller(undefined);
+    if (fault === 'kill-after-ack' || fault === 'kill-before-ack') await context.killCaller();
     this.overlap = undefined;
     context.provider.endOutages();
     webhook.isHeldBack = true;
@@ -267,7 +267,7 @@ export class Deliveries implements Outbox {
     const port = new HttpPort(context, { ...context.spec.server, headers: {} });
     const send = await port.prepare(method, path, headers, json);
     return async () => {
-      const event = eventOf(webhook, fault, context.incarnation);
+      const event = eventOf(webhook, fault, context.deployment.front.incarnation);
       webhook.lastDelivery = event;
       context.record(event);
       context.watchdog.watch(`the ${event.label}`);
@@ -287,20 +287,15 @@ export class Deliveries implements Outbox {
 /** The event of one delivery, before its response. */
 function eventOf({ service, type, subject }: Webhook, fault: DeliveryFaultName | null, incarnation: number): CallEvent {
   return {
-    type: 'call',
+    ...BLANK_CALL,
     from: service.name,
     to: PROGRAM,
-    effect: null,
-    verb: null,
     subject,
-    key: null,
     incarnation,
     label: `webhook ${type}`,
     eventType: type,
     fault,
-    changes: [],
-    isReplay: false,
-    outcome: 'unknown',
+
     reply: NO_REPLY,
   };
 }

@@ -14,8 +14,10 @@ import { isComputing } from '../clock/threads.ts';
 import type { Database } from '../database/database.ts';
 import type { Store } from '../database/store.ts';
 import { DAY } from '../file/lengths.ts';
-import { SECOND_WORKER, type WorkerName } from '../history/events.ts';
+import type { OwnService, Spec } from '../file/spec.ts';
 import type { RawRequest } from '../provider/request.ts';
+import { CAN_TELL_CALLERS, hasConnection } from '../sandbox/callers.ts';
+import { Instance } from '../sandbox/instance.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
@@ -40,21 +42,18 @@ export class Deployment {
   /** Every command that was started here. */
   readonly programs: Program[] = [];
   /** The servers and workers among them, which should run until the harness ends them. */
-  readonly lasting = new Map<Program, 'server' | 'worker'>();
-  /** The latest start of the program under test. */
-  target: Program | undefined;
-  /** The latest start of each instance of the worker. */
-  readonly workers = new Map<WorkerName, Program>();
-  /** For each connection of the program that was looked up, the worker that has it. */
-  readonly callers = new WeakMap<Socket, WorkerName | undefined>();
-  /** The commands that are not under test, such as a `list` or a service. */
+  readonly lasting = new Map<Program, OwnService['kind']>();
+  /** Those that are not under test, such as a `list`, or a service without faults. */
   readonly bystanders: Program[] = [];
-  /** For each connection to a port under `allow` that was looked up, whether one of those has it. */
-  readonly bystanderConnections = new WeakMap<Socket, boolean>();
+  readonly instances: readonly Instance[];
+  /** The instance that the client drives. */
+  readonly front: Instance;
+  /** What has been looked up about each connection. */
+  private readonly callers = new WeakMap<Socket, Instance>();
+  private readonly bystanderConnections = new WeakMap<Socket, boolean>();
   /** The statements and transactions that the worker has sent before any job was queued. */
   readonly routine = new Set<string>();
-  /** The starts of actions that are commands. */
-  readonly commands: Program[] = [];
+
   /** The program has worked for one run after that run's end. Its runs may be mixed up, so it must not be reused. */
   isMixed = false;
   /** Only with `--power-loss`: the simulated machine, which can cut the power of this folder and these programs. */
@@ -67,12 +66,16 @@ export class Deployment {
   private readonly nonces: string[] = [];
 
   constructor(
+    [first, ...further]: Spec['ownServices'],
     site: Site,
     database: Database | undefined,
     redis: Store | undefined,
     followers: Followers | undefined,
     processor: Deployment['processor'],
   ) {
+    const spares = further.filter(({ replicas }) => replicas > 1).map((service) => new Instance(service, true));
+    this.front = new Instance(first);
+    this.instances = [this.front, ...further.map((service) => new Instance(service)), ...spares];
     this.processor = processor;
     this.followers = followers;
     this.site = site;
@@ -86,12 +89,32 @@ export class Deployment {
     return this.followers?.clock.offset ?? 0;
   }
 
-  /** Whether it can serve another run: the server and the worker are up, and no earlier run has left a mark. */
+  /** Whether it can serve another run: its instances are up, and no earlier run has left a mark. */
   get isServing(): boolean {
     if (this.offset > MAX_CLOCK_OFFSET_MS) return false;
-    const isUp = (program: Program | undefined) => program?.isKilled === false && program.process.exit === undefined;
-    const areWorkersAsAtStart = !this.workers.has(SECOND_WORKER) && [...this.workers.values()].every(isUp);
-    return !this.isMixed && isUp(this.target) && areWorkersAsAtStart;
+    const isAsAtStart = ({ isSpare, program, isRunning }: Instance) => (isSpare ? program === undefined : isRunning);
+    return !this.isMixed && this.instances.every(isAsAtStart);
+  }
+
+  get workers(): readonly Instance[] {
+    return this.instances.filter(({ isWorker }) => isWorker);
+  }
+
+  /** The instance that has opened this connection to the harness. A connection that no other one has counts as the front's. */
+  callerOf(socket: Socket | null): Instance {
+    const { front, callers } = this;
+    if (socket === null || !CAN_TELL_CALLERS) return front;
+    const isCaller = (each: Instance) => each !== front && each.service.hasFaults && hasConnection(each.pids, socket);
+    const caller = callers.get(socket) ?? this.instances.find(isCaller) ?? front;
+    callers.set(socket, caller);
+    return caller;
+  }
+
+  isOfBystander(socket: Socket): boolean {
+    const isCaller = ({ isRunning, process }: Program) => isRunning && hasConnection(process.tree(), socket);
+    const isOfBystander = this.bystanderConnections.get(socket) ?? this.bystanders.some(isCaller);
+    this.bystanderConnections.set(socket, isOfBystander);
+    return isOfBystander;
   }
 
   /** Whether any of its programs uses a processor, or waits for one. */
@@ -135,6 +158,7 @@ export class Deployment {
     const markAsMixed = () => {
       this.isMixed = true;
     };
+    for (const instance of this.instances) instance.incarnation = 1;
     this.nonces.push(nonce, nonce.toUpperCase());
     this.site.visitor = {
       request: (_, { method }, response) => {

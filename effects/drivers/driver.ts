@@ -3,16 +3,16 @@
  * scripts, resources and actions. The run calls `run` once, and the other methods as the program's calls arrive.
  */
 import type { Effect } from '../file/spec.ts';
-import type { WorkerName } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import type { Sighting } from '../history/records.ts';
+import type { Arrival } from '../messages/message.ts';
 import type { Call } from '../provider/request.ts';
-import type { Arrival } from '../sandbox/callers.ts';
+import type { Instance } from '../sandbox/instance.ts';
 
 export interface Driver {
   run(): Promise<Recording>;
   /** The order that a call to a provider is for; undefined if the call does not say. */
-  subjectOf(call: Call, worker?: WorkerName): string | undefined;
+  subjectOf(call: Call, caller?: Instance): string | undefined;
   /** Called before a call of the program is carried out. The driver may hold it while a concurrent request runs. */
   meet?(arrival: Arrival): Promise<void> | undefined;
   /** Reads a book, a list or an invariant at this moment, for each order. Only the replay of a failure asks for that. */

@@ -5,6 +5,7 @@
 import { preciseTime } from '../../io/clock.ts';
 import { CLIENT, type Event, isToOwnStore, type Phase, PROGRAM } from '../history/events.ts';
 import type { Aside } from '../history/history.ts';
+import type { Instance } from '../sandbox/instance.ts';
 
 const isLandmark = (event: Event): boolean =>
   event.type === 'late' || (event.type === 'call' && (event.fault !== null || !isToOwnStore(event)));
@@ -48,12 +49,12 @@ export class EventLog {
   }
 
   /** `inPast` is the text in the past tense, as the cause of a failure retells it: "was killed" for "is killed". */
-  noteCrash(text: string, inPast = text, party = PROGRAM): void {
-    this.record({ type: 'note', kind: 'crash', party, text, retold: `the ${party} ${inPast}` });
+  noteCrash(text: string, inPast = text, { name: party, isWorker } = { name: PROGRAM, isWorker: false }): void {
+    this.record({ type: 'note', kind: 'crash', party, isOfWorker: isWorker, text, retold: `the ${party} ${inPast}` });
   }
 
-  noteRestart(party = PROGRAM): void {
-    this.record({ type: 'note', kind: 'restart', party, text: 'is started again' });
+  noteAbout({ name, isWorker }: Instance, text: string, kind: 'restart' | 'other' = 'other'): void {
+    this.record({ type: 'note', kind, party: name, isOfWorker: isWorker, text });
   }
 
   /** Records an aside from now until the work ends. */

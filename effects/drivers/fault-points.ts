@@ -10,7 +10,7 @@ import type { FaultName, FaultSchedule } from '../../harness/search/faults.ts';
 import { Injector } from '../../harness/search/injector.ts';
 import { preciseTime } from '../../io/clock.ts';
 import { exchangeAt, inScope, isProviderWrite, parsePoint } from '../history/points.ts';
-import type { Arrival } from '../sandbox/callers.ts';
+import type { Arrival } from '../messages/message.ts';
 
 export interface Scope {
   /** The first part of the ids of its points: an action, or a resource with a verb. It is empty for a script. */
@@ -90,9 +90,9 @@ export class FaultPoints {
   }
 
   /** Told who has made a call, before its place is offered. */
-  noticeCaller({ place, worker }: Pick<Arrival, 'place' | 'worker'>): void {
-    if (worker === undefined) this.placesOfWorker.delete(place);
-    else this.placesOfWorker.add(place);
+  noticeCaller({ place, caller }: Arrival): void {
+    if (caller.isWorker) this.placesOfWorker.add(place);
+    else this.placesOfWorker.delete(place);
   }
 
   /** Makes a point of the place, where one of these faults could be injected, and returns the one that is due there. */

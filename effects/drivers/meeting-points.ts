@@ -7,6 +7,7 @@
 import type { FaultName, FlowFaultName } from '../../harness/search/faults.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
+import { hasWorker } from '../file/spec.ts';
 import { isAtTransaction, parsePoint, withCompanion } from '../history/points.ts';
 import type { Attempt } from './client-pool.ts';
 import { type ConcurrentRequest, concurrentRequestsFor, isSentByClient } from './concurrent-requests.ts';
@@ -78,7 +79,7 @@ export class MeetingPoints {
       request.faults.includes('rival') &&
       isSentByClient(request) &&
       request.kind !== 'webhook' &&
-      (spec.worker !== undefined || undoesAction(request.action, action));
+      (hasWorker(spec) || undoesAction(request.action, action));
     this.met = this.candidates
       .filter(mayComeThen)
       .find(({ name }) => faults.offer(withCompanion(PENDING_JOB, name), ['rival']) !== undefined);

@@ -14,8 +14,9 @@ import { preciseTime } from '../../io/clock.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
 import { retryWindowOf } from '../file/lifetimes.ts';
+import { hasWorker } from '../file/spec.ts';
 import { statementAt } from '../history/points.ts';
-import type { Arrival } from '../sandbox/callers.ts';
+import type { Arrival } from '../messages/message.ts';
 import { together } from './client-faults.ts';
 import { orderOf } from './client-order.ts';
 import type { Attempt, ClientPool } from './client-pool.ts';
@@ -158,7 +159,7 @@ export class Meeting {
     this.offeredPlaces.add(place);
     if (!points.isDue(place, 'rival', label)) return undefined;
     const run = () => (points.isAfterDelay ? this.runRivalAfterDelay(arrival) : this.runRival(arrival));
-    return arrival.worker === undefined ? run() : context.races.racing(run);
+    return arrival.caller.isWorker ? context.races.racing(run) : run();
   }
 
   /** After the tested action: finishes a concurrent request that was sent, or sends the one that is to follow. */
@@ -187,7 +188,7 @@ export class Meeting {
   private async runRivalAfterDelay(arrival: Arrival): Promise<void> {
     const { place, label, isGone } = arrival;
     const { time, spec } = this.context;
-    const hasJobs = jobsOf(spec).length > 0 || spec.worker !== undefined;
+    const hasJobs = jobsOf(spec).length > 0 || hasWorker(spec);
     const isDelayedTwice = hasJobs && statementAt(place)?.isSql === true;
     const mostMs = isDelayedTwice ? retryWindowOf(spec) / 2 : this.longestDelayMs;
     await time?.hold(label, isGone, mostMs);
@@ -196,7 +197,7 @@ export class Meeting {
   }
 
   /** Runs the rival to its end, or until it seems to wait for the call that is held. */
-  private async runRival({ label: heldLabel, worker }: Arrival): Promise<void> {
+  private async runRival({ label: heldLabel, caller }: Arrival): Promise<void> {
     const { context, clients } = this;
     this.noteEndOfTestedAction();
     const sent = this.sendRival();
@@ -205,7 +206,7 @@ export class Meeting {
     this.rivalEnded = ended;
     const isOver = await this.hold.until(context, ended, this.second?.effect.name ?? WEBHOOK, heldLabel);
     /** The rival may have queued a job of its own. */
-    if (isOver && worker !== undefined) await context.races.letOtherConsumersGoOn();
+    if (isOver && caller.isWorker) await context.races.letOtherConsumersGoOn();
     clients.acting = isOver ? [clients.first] : clients.customers;
   }
 

@@ -103,7 +103,7 @@ async function ask(session: Session, order: ClientOrder, verb: 'do' | 'list'): P
   const { context } = session;
   const message = session.requests.message(order, verb);
   const { at, place } = order.effect;
-  if (context.tracer?.isReading !== true) await session.process.ensureRunning();
+  if (context.tracer?.isReading !== true) await context.supervisor.ensureRunning();
   if (isLocal(message.route)) {
     const asked = askLocally(context, place?.join('/') ?? 'list', message.route, message.values);
     const isCommand = message.route.run !== undefined;

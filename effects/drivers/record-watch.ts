@@ -9,6 +9,7 @@ import type { Stretch } from '../clock/stretch.ts';
 import { Turns } from '../clock/turns.ts';
 import { repairTimeOf } from '../file/horizon.ts';
 import { SECOND } from '../file/lengths.ts';
+import { hasWorker } from '../file/spec.ts';
 import { CLIENT } from '../history/events.ts';
 import type { Snapshot } from '../history/history.ts';
 import { hasPolledInVain } from '../history/jobs.ts';
@@ -107,7 +108,7 @@ export class RecordWatch {
    */
   private awaitsFirstPoll(name: string | null): boolean {
     const { spec, events, root, isFaultless, invariantsAwaitingPoll } = this.context;
-    if (name === null || spec.clock === undefined || spec.worker === undefined) return false;
+    if (name === null || spec.clock === undefined || !hasWorker(spec)) return false;
     const isSoWithoutFaults = isFaultless || root?.invariantsAwaitingPoll?.includes(name) === true;
     const latestRequest = events.findLastIndex((event) => event.type === 'call' && event.from === CLIENT);
     if (!isSoWithoutFaults || !this.alwaysFalse?.includes(name) || hasPolledInVain(events, latestRequest)) return false;

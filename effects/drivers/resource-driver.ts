@@ -8,6 +8,7 @@ import { check, mayResolveLater, type Violation } from '../check/check.ts';
 import { retryWindowOf } from '../file/lifetimes.ts';
 import {
   type Effect,
+  hasWorker,
   isAskedFor,
   isFirst,
   providersOf,
@@ -26,8 +27,8 @@ import {
   type Snapshot,
 } from '../history/history.ts';
 import type { Sighting } from '../history/records.ts';
+import type { Arrival } from '../messages/message.ts';
 import type { Call } from '../provider/request.ts';
-import type { Arrival } from '../sandbox/callers.ts';
 import type { ClientOf } from './client.ts';
 import { canAbortFirst, faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
@@ -123,14 +124,14 @@ export class ResourceDriver implements Driver {
 
   async run(): Promise<Recording> {
     const { context, session } = this;
-    await session.process.ensureRunning();
+    await context.supervisor.ensureRunning();
     const resources = context.spec.effects.filter(({ at }) => at === undefined);
     for (const resource of resources)
       for (const [index, verbs] of flowsOf(resource).entries()) await this.runFlow(resource, verbs, index === 0);
     for (const resource of resources.filter((each) => mayBeGivenUp(each, context.spec))) await this.giveUp(resource);
     await context.faults.within({ name: 'end' }, () => session.background.passHorizon());
     await deliverLateCalls(context);
-    if (context.spec.recover !== undefined) await session.process.ensureRunning();
+    if (context.spec.recover !== undefined) await context.supervisor.ensureRunning();
     await recover(context);
     this.snapshots.push(await this.finalSnapshot());
     await context.tracer?.look();
@@ -138,7 +139,7 @@ export class ResourceDriver implements Driver {
       clientFault === 'overlap' || clientFault === 'race' ? clientFault : '',
     );
     const outcomes = this.flows.map(({ orders }) => orders[0]?.outcomes);
-    const ending = JSON.stringify([context.incarnation, races, outcomes]);
+    const ending = JSON.stringify([context.supervisor.restarts, races, outcomes]);
     return { ...this.recorded(), ending, warnings: this.rivals.warnings };
   }
 
@@ -197,10 +198,10 @@ export class ResourceDriver implements Driver {
     await session.awaitWorker();
     if (this.mayHaveWorkLeft(flow, order)) {
       flow.wasAwaited = true;
-      await session.process.awaitIdle();
+      await context.supervisor.awaitIdle();
       /** Under a written `clock`, the file's scheduled jobs would miss their turn, so time passes only after the last flow. */
       if (context.time === undefined)
-        await context.faults.within(context.spec.worker === undefined ? null : scope, () =>
+        await context.faults.within(!hasWorker(context.spec) ? null : scope, () =>
           session.background.passNearHorizon(),
         );
     }
@@ -210,7 +211,7 @@ export class ResourceDriver implements Driver {
   /** A server may go on working after its response, or after a restart, and that work belongs to this flow. */
   private mayHaveWorkLeft(flow: Flow, order: ClientOrder): boolean {
     const { events, isHurried, root, spec } = this.context;
-    const mayWorkInBackground = !isHurried && (spec.worker !== undefined || root?.hasBackground !== false);
+    const mayWorkInBackground = !isHurried && (hasWorker(spec) || root?.hasBackground !== false);
     return mayWorkInBackground || hasFaultIn(events.slice(flow.from)) || this.violationsOf(order).length > 0;
   }
 

@@ -1,5 +1,5 @@
 /** Holds a call of the program while a rival's request runs, and tells whether the two have really met. */
-import { CLIENT, callsIn, PROGRAM } from '../history/events.ts';
+import { CLIENT, callsIn, isOwnCall } from '../history/events.ts';
 import type { RunContext } from './run-context.ts';
 import { holdForRival } from './short-waits.ts';
 
@@ -18,7 +18,7 @@ export class RivalHold {
     const firstEvent = context.events.length;
     if (await holdForRival(context, ended, name)) return true;
     /** With a database, a rival that neither ends nor sends a statement was kept waiting inside the program. */
-    const hasCalled = callsIn(context.events.slice(firstEvent)).some(({ from }) => from === PROGRAM);
+    const hasCalled = callsIn(context.events.slice(firstEvent)).some(isOwnCall);
     this.wasRivalIdle = !hasCalled && context.database !== undefined;
     context.log.note(CLIENT, `lets ${heldLabel} go on, since the second request waits`);
     return false;

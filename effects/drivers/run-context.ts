@@ -1,10 +1,10 @@
 /**
  * A *run* is one execution of the program under one schedule of faults. Its context has what every run needs, whatever its driver:
- * a new order, the providers, the stores, the scheduler, the log, the fault points, the watchdog and the processes. Each of these has a
+ * a new order, the providers, the stores, the scheduler, the log, the fault points, the watchdog and the supervisor. Each of these has a
  * file of its own. This class creates them and connects them to each other.
  *
  * The search makes a context, calls `run` with a driver, takes the `history`, and calls `end`. Meanwhile the providers and stores
- * call back for each call of the program: `meet` before it is carried out, `faultAt` for its fault, and `record` for its event.
+ * hand each message of the program to the `path`.
  */
 import { randomBytes } from 'node:crypto';
 import { refuseDaemonOfSetup } from '../../harness/power/run.ts';
@@ -21,13 +21,16 @@ import type { Grain } from '../file/lengths.ts';
 import { Lookups, nearestOf } from '../file/lookups.ts';
 import { longOutageOf, type OutageLimits, usualOutageOf } from '../file/outages.ts';
 import type { Action, Spec } from '../file/spec.ts';
-import { type Event, type Exposure, orderCountIn, type Phase, type WorkerName } from '../history/events.ts';
+import { type Event, orderCountIn, type Phase } from '../history/events.ts';
 import type { Gaps } from '../history/gaps.ts';
 import type { History } from '../history/history.ts';
 import { queryFor } from '../history/records.ts';
+import { FaultPath } from '../messages/fault-path.ts';
+import type { Arrival } from '../messages/message.ts';
 import { Provider } from '../provider/provider.ts';
 import type { Call } from '../provider/request.ts';
-import { type Arrival, CAN_TELL_CALLERS } from '../sandbox/callers.ts';
+import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
 import type { Deployment } from './deployment.ts';
@@ -36,15 +39,13 @@ import { EventLog } from './event-log.ts';
 import { FaultPoints } from './fault-points.ts';
 import { scrubbedIn, valueIn } from './placeholders.ts';
 import { Polls } from './polls.ts';
-import { PortFaults } from './port-faults.ts';
-import { Processes } from './processes.ts';
+import { PortMessages } from './port-messages.ts';
 import type { Baseline, RunOptions, Watcher } from './run-options.ts';
-import { startServices } from './services.ts';
+import { Supervisor } from './supervisor.ts';
 import { offerSyncs } from './sync-points.ts';
 import { Tracer } from './tracer.ts';
 import { Halted, Watchdog } from './watchdog.ts';
 import { WorkerRaces } from './worker-races.ts';
-import { Workers } from './workers.ts';
 
 export class RunContext {
   // These come from `RunOptions`, which explains them.
@@ -68,8 +69,8 @@ export class RunContext {
   readonly faults: FaultPoints;
   readonly watchdog: Watchdog;
   readonly scheduler: Scheduler;
-  readonly processes: Processes;
-  readonly workers: Workers = new Workers(this);
+  readonly supervisor: Supervisor = new Supervisor(this);
+  readonly path: FaultPath = new FaultPath(this);
   readonly races: WorkerRaces = new WorkerRaces(this);
   readonly polls: Polls;
   readonly lookups: Lookups;
@@ -116,7 +117,6 @@ export class RunContext {
     const { followers } = deployment;
     const pace = followers === undefined ? realPace(() => deployment.isComputing, this.pause) : virtualPace(followers);
     this.scheduler = new Scheduler(this, pace);
-    this.processes = new Processes(this, this.log, this.watchdog, () => this.provider.endOutages());
     this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routine, {
       isIdle: () => this.phase === 'background' && !this.faults.isQuerying,
       isLate: () => this.scheduler.isLate,
@@ -143,9 +143,9 @@ export class RunContext {
     return this.deployment.database;
   }
 
-  /** The latest start of the program under test, which kills hit. */
+  /** The latest start of the instance that the client drives. */
   get target(): Program | undefined {
-    return this.deployment.target;
+    return this.deployment.front.program;
   }
 
   /** Opens the stores, starts the services, and lets the driver run. If that cannot be done, the watchdog has the reason. */
@@ -154,8 +154,8 @@ export class RunContext {
     this.driver = driver;
     try {
       for (const store of deployment.stores) await this.until(store.open(this));
-      await startServices(this);
-      if (spec.setup !== undefined && this.incarnation === 0) {
+      await this.supervisor.startCallees();
+      if (spec.setup !== undefined && this.target === undefined) {
         await this.helper('setup', spec.setup);
         await refuseDaemonOfSetup(deployment.dir);
       }
@@ -195,8 +195,8 @@ export class RunContext {
     this.deployment.leave(this.nonce);
   }
 
-  subjectOf(call: Call, worker?: WorkerName): string | undefined {
-    return this.driver?.subjectOf(call, worker);
+  subjectOf(call: Call, caller?: Instance): string | undefined {
+    return this.driver?.subjectOf(call, caller);
   }
 
   /**
@@ -211,20 +211,14 @@ export class RunContext {
         return this.driver?.meet?.(arrival) ?? races.holdIfDue(arrival);
       });
     if (arrival.holdsLock) return holdForRace();
-    const hold = arrival.worker === undefined ? holdForRace : () => races.awaitResponses().then(holdForRace);
+    const hold = arrival.caller.isWorker ? () => races.awaitResponses().then(holdForRace) : holdForRace;
     await (tracer?.holding(hold) ?? hold());
   }
 
-  /**
-   * Kills the worker that has made a call, or else the program under test. The worker is killed with it if the system cannot tell
-   * who has made a call, and beside a script, where every kill is meant for the worker.
-   */
-  killCaller(worker: WorkerName | undefined): Promise<void> {
-    return this.scheduler.holding(async () => {
-      if (worker !== undefined) return this.workers.kill(worker);
-      const hitsWorker = !CAN_TELL_CALLERS || this.spec.server === undefined;
-      await Promise.all([this.processes.kill(), hitsWorker && this.workers.kill()]);
-    });
+  /** All instances are killed if the system cannot tell who has made a call, and in place of a script, whose kills are for its worker. */
+  killCaller(caller = this.deployment.front): Promise<void> {
+    const hitsAll = !CAN_TELL_CALLERS || caller.service.kind === 'script';
+    return this.scheduler.holding(() => (hitsAll ? this.supervisor.kill() : this.supervisor.kill([caller])));
   }
 
   outageLimitsOf(fault: FaultName): OutageLimits {
@@ -242,11 +236,6 @@ export class RunContext {
   /** Providers let things expire only under a written `clock`. */
   get expiring(): Provider | undefined {
     return this.time && this.provider;
-  }
-
-  /** Whether the call that was just offered at this place could have got a fault. `faults` are those that the user allows there. */
-  exposureAt(place: string, faults: readonly FaultName[]): Exposure {
-    return { point: this.faults.latestId(place), isExcluded: faults.length === 0 };
   }
 
   /** From now on, what the program sends to the ports of the site belongs to this run. */
@@ -267,12 +256,12 @@ export class RunContext {
         this.refuse(new CouldNotRun('adapter', why));
       },
       refused: (why, fault = 'target') => this.refuse(new CouldNotRun(fault, why)),
-      exchanges: new PortFaults(this),
+      exchanges: new PortMessages(this),
     };
   }
 
   // The providers, the stores and the clock each declare what they need of a run, as an interface `Host`.
-  // The rest of this class implements those interfaces, by delegating to the log, the fault points, the watchdog and the processes.
+  // The rest of this class implements those interfaces, by delegating to the log, the fault points, the watchdog and the supervisor.
 
   readonly record: EventLog['record'] = (event) => this.log.record(event);
   readonly inBackground: EventLog['inBackground'] = (work) => this.log.inBackground(work);
@@ -286,8 +275,8 @@ export class RunContext {
   };
   readonly halt: Watchdog['halt'] = (problem) => this.watchdog.halt(problem);
   readonly flooded = (): void => this.watchdog.endAt({ kind: 'calls' });
-  readonly start: Processes['start'] = (...args) => this.processes.start(...args);
-  readonly helper: Processes['runHelper'] = (...args) => this.processes.runHelper(...args);
+  readonly start: Supervisor['launch'] = (...args) => this.supervisor.launch(...args);
+  readonly helper: Supervisor['runHelper'] = (...args) => this.supervisor.runHelper(...args);
 
   get events(): readonly Event[] {
     return this.log.events;
@@ -307,9 +296,5 @@ export class RunContext {
 
   get signal(): AbortSignal {
     return this.watchdog.signal;
-  }
-
-  get incarnation(): number {
-    return this.processes.incarnation;
   }
 }

@@ -1,38 +1,32 @@
 /**
- * The view of a run that `Workers`, `WorkerRaces` and the short waits have. `RunContext` implements it, and explains its
+ * The view of a run that `Supervisor`, `WorkerRaces` and the short waits have. `RunContext` implements it, and explains its
  * fields. Those files cannot import `RunContext` itself, because it creates them, and the imports would form a cycle.
  */
 
 import type { FaultSchedule } from '../../harness/search/faults.ts';
-import type { Values } from '../../io/values.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
 import type { Time } from '../clock/time.ts';
-import type { Action, Spec } from '../file/spec.ts';
+import type { Action } from '../file/spec.ts';
 import type { Event } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import type { Provider } from '../provider/provider.ts';
-import type { Deployment } from './deployment.ts';
 import type { ClientHistory } from './driver.ts';
 import type { EventLog } from './event-log.ts';
 import type { FaultPoints } from './fault-points.ts';
+import type { Setting } from './launch.ts';
 import type { Polls } from './polls.ts';
-import type { Processes } from './processes.ts';
 import type { Baseline } from './run-options.ts';
 import type { Watchdog } from './watchdog.ts';
 
-export interface RunParts extends Pick<Watchdog, 'until' | 'pause' | 'disturbed' | 'signal'> {
-  readonly spec: Spec;
-  readonly deployment: Deployment;
+export interface RunParts extends Setting, Pick<Watchdog, 'until' | 'pause' | 'disturbed' | 'signal'> {
   readonly schedule: FaultSchedule;
   readonly root: Baseline | undefined;
   readonly action: Action | undefined;
   readonly isFaultless: boolean;
-  readonly values: Values;
   readonly events: readonly Event[];
   readonly log: EventLog;
   readonly faults: FaultPoints;
   readonly watchdog: Watchdog;
-  readonly processes: Processes;
   readonly polls: Polls;
   readonly provider: Provider;
   readonly scheduler: Scheduler;

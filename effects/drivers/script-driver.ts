@@ -9,7 +9,7 @@ import { accountsOf } from '../check/accounts.ts';
 import { horizonOf, nearHorizonOf } from '../file/horizon.ts';
 import { MINUTE, SECOND } from '../file/lengths.ts';
 import { retryWindowOf } from '../file/lifetimes.ts';
-import { allowed, isLocal, routeOf } from '../file/spec.ts';
+import { allowed, hasWorker, isLocal, routeOf } from '../file/spec.ts';
 import { countsOf } from '../history/counts.ts';
 import { callsIn, changesIn, type Event, hasStoredError, isPortCall, PROGRAM } from '../history/events.ts';
 import type { Operation, OperationOutcome, RecordReading, Snapshot } from '../history/history.ts';
@@ -77,9 +77,9 @@ export class ScriptDriver implements Driver {
     const { spec, isFaultless } = context;
     try {
       await context.faults.within({ name: '' }, async () => {
-        await context.workers.ensureRunning();
+        await context.supervisor.ensureRunning();
         await this.runUntilOutcome();
-        if (spec.worker !== undefined) await this.background.awaitPromises();
+        if (hasWorker(spec)) await this.background.awaitPromises();
         await this.background.passHorizon();
       });
       await deliverLateCalls(context);
@@ -112,7 +112,7 @@ export class ScriptDriver implements Driver {
       const [faultsBefore, firstEvent] = [faults.injectedCount, events.length];
       this.lastStart = await this.runOnce();
       const wasCutOff = callsIn(events.slice(firstEvent)).some(
-        (call) => isPortCall(call) && call.fault !== null && call.worker === undefined,
+        (call) => isPortCall(call) && call.fault !== null && !call.isOfWorker,
       );
       const claim = await this.takeClaim(this.lastStart, wasCutOff);
       this.claims.push(claim);
@@ -131,7 +131,7 @@ export class ScriptDriver implements Driver {
   /** Starts the script, and waits until it and its calls have ended. */
   private async runOnce(): Promise<Program> {
     const { context } = this;
-    const { run: command = '', worker } = context.spec;
+    const { front } = context.deployment;
     let lingering: Promise<void> | undefined;
     /** Waits for what the script has left running. The script itself is over, so no fault is injected there. */
     const linger = (): Promise<void> => {
@@ -141,10 +141,9 @@ export class ScriptDriver implements Driver {
     context.provider.endOutages();
     context.watchdog.watch('the program');
     /** If the file has a worker, kills hit that, so the script is not started as their target. */
-    const program =
-      worker === undefined
-        ? context.processes.startTarget(command, {}, linger)
-        : context.start(command, {}, context.values, linger);
+    const program = hasWorker(context.spec)
+      ? context.start(front.service.run ?? '', {}, context.values, { linger })
+      : context.supervisor.start(front, context.values, linger);
     program.process.child.stdin?.end();
     const exited = program.exited.then((exit) => {
       this.endedAt = preciseTime();
@@ -155,7 +154,7 @@ export class ScriptDriver implements Driver {
     await context.time?.downtime;
     await lingering;
     if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.said}`);
-    if (worker === undefined) {
+    if (!hasWorker(context.spec)) {
       /** Calls that the script sent just before its end may still be on their way. */
       await context.site.drained();
       await context.until(context.provider.idle());
@@ -197,7 +196,7 @@ export class ScriptDriver implements Driver {
     const text = program.error === undefined ? exit : `${exit}; stderr: ${program.error}`;
     log.record({ type: 'note', kind: 'other', party: PROGRAM, text, retold: `the program ${exit}` });
     /** Beside a worker, only luck would say where in a job the cut comes. */
-    const mayLosePower = claim !== 'unknown' && deployment.machine !== undefined && spec.worker === undefined;
+    const mayLosePower = claim !== 'unknown' && deployment.machine !== undefined && !hasWorker(spec);
     if (mayLosePower && faults.offer('the outcome', allowed(['restart'], spec)) !== undefined)
       await cutPowerAfter(`it has reported "${claim}"`, this.context);
     return claim;
@@ -214,7 +213,7 @@ export class ScriptDriver implements Driver {
 
   private async runCopy(): Promise<void> {
     const { context } = this;
-    const copy = context.start(context.spec.run ?? '', {}, context.values);
+    const copy = context.start(context.deployment.front.service.run ?? '', {}, context.values);
     copy.process.child.stdin?.end();
     await context.until(copy.exited);
   }
@@ -261,7 +260,7 @@ export class ScriptDriver implements Driver {
       claims: Object.fromEntries(this.context.spec.effects.map(({ name }) => [name, 'stands'])),
       outcome: OUTCOME_OF[this.claims.at(-1) ?? 'unknown'],
       exit: this.lastExit(),
-      ...(this.context.spec.worker !== undefined && { ended: this.endedAt }),
+      ...(hasWorker(this.context.spec) && { ended: this.endedAt }),
     };
     return {
       orders: ordersOfScript(this.context),

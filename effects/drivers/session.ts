@@ -4,8 +4,9 @@
  * `pending` response it waits for the work behind it. Each try becomes an event of the history.
  */
 import { preciseTime } from '../../io/clock.ts';
-import { isFirst, routeText, type ServerSpec, type WritingVerb } from '../file/spec.ts';
+import { hasWorker, isFirst, routeText, type ServerSpec, type WritingVerb } from '../file/spec.ts';
 import {
+  BLANK_CALL,
   type CallEvent,
   CLIENT,
   callsIn,
@@ -24,7 +25,6 @@ import type { Observer } from './readings.ts';
 import { RequestBuilder, requiredRoute } from './request-builder.ts';
 import { ResponseReader } from './response-reader.ts';
 import type { RunContext } from './run-context.ts';
-import { ServerProcess } from './server-process.ts';
 import { pauseClient, settle } from './short-waits.ts';
 
 /** The pause before each try. */
@@ -37,7 +37,6 @@ export class Session {
   readonly context: RunContext;
   readonly server: ServerSpec;
   readonly client: Client;
-  readonly process: ServerProcess;
   readonly requests: RequestBuilder;
   readonly responses: ResponseReader;
   /** The webhooks that the providers send to the server. */
@@ -48,10 +47,10 @@ export class Session {
     this.context = context;
     this.server = context.spec.server ?? {};
     this.client = clientOf(context, this.server);
-    this.process = new ServerProcess(context, this.server, this.client);
+    context.supervisor.greet = () => this.client.open();
     this.requests = new RequestBuilder(context);
     this.responses = new ResponseReader(context, this.requests, this.client.isMcp);
-    this.deliveries = new Deliveries(context, () => this.process.ensureRunning());
+    this.deliveries = new Deliveries(context, () => context.supervisor.ensureRunning());
     context.provider.outbox = this.deliveries;
     this.background = new BackgroundWork(context, {
       ...driver,
@@ -82,7 +81,7 @@ export class Session {
   /** Connects, and returns a function that sends the request at once. So several requests can leave at the same moment. */
   async prepare(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<() => Sending<Outcome>> {
     const { context } = this;
-    await this.process.ensureRunning();
+    await context.supervisor.ensureRunning();
     await context.tracer?.step();
     const message = this.requests.message(order, verb, variation);
     const send = await this.client.prepare(message);
@@ -130,7 +129,7 @@ export class Session {
 
   /** Waits until the worker has done what the responses so far have promised. It returns at once if the file has no worker. */
   async awaitWorker(): Promise<void> {
-    if (this.context.spec.worker !== undefined) await this.background.awaitPromises();
+    if (hasWorker(this.context.spec)) await this.background.awaitPromises();
   }
 
   /** Without faults, the server has just refused a request because of the form of its key. */
@@ -167,7 +166,7 @@ export class Session {
    */
   private isLeftToWorker({ name, effect }: ClientOrder): boolean {
     const { spec, events, time } = this.context;
-    if (spec.worker === undefined) return false;
+    if (!hasWorker(spec)) return false;
     const calls = callsIn(events);
     const isOwn = (call: CallEvent) => call.subject === name && call.effect === effect.name;
     const firstTry = calls.findIndex((call) => call.from === CLIENT && isOwn(call));
@@ -181,7 +180,7 @@ export class Session {
   private eventFor(order: ClientOrder, verb: WritingVerb, message: Message, variation?: Variation): CallEvent {
     const route = routeText({ ...message.route, path: pathOf(message) });
     return {
-      type: 'call',
+      ...BLANK_CALL,
       from: CLIENT,
       to: PROGRAM,
       label: isFirst(verb) ? `${route} for ${order.name}` : route,
@@ -189,11 +188,7 @@ export class Session {
       verb,
       subject: order.name,
       key: message.key,
-      incarnation: this.context.incarnation,
-      fault: null,
-      changes: [],
-      isReplay: false,
-      outcome: 'unknown',
+      incarnation: this.context.deployment.front.incarnation,
       reply: NO_REPLY,
       variation: variation && (variation.key === undefined ? 'payload' : 'key'),
     };

@@ -5,11 +5,10 @@
  */
 import { procFile } from '../../io/launch/tree.ts';
 import type { SqliteStep } from '../../io/power/sqlite-watch.ts';
-import { allowed } from '../file/spec.ts';
-import type { WorkerName } from '../history/events.ts';
+import type { CallEvent } from '../history/events.ts';
 import { placeOfTransaction } from '../history/points.ts';
-import { type Arrival, hasUnreadRequest } from '../sandbox/callers.ts';
-import type { Program } from '../sandbox/program.ts';
+import { hasUnreadRequest } from '../sandbox/callers.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import type { RunContext } from './run-context.ts';
 
 /** So many transactions of one scope are points, and so many of those may come in the background, where a heartbeat has no end. */
@@ -20,7 +19,7 @@ const KILL_AT = { write: 'kill-before', unlock: 'kill-after' } as const;
 
 interface Writer {
   readonly pid: number;
-  readonly worker: WorkerName | undefined;
+  readonly caller: Instance;
 }
 
 export class SqlitePoints {
@@ -44,38 +43,39 @@ export class SqlitePoints {
     const writer = writers.get(step.database);
     if (writer === undefined || context.signal.aborted) return;
     await context.scheduler
-      .holding(() => this.injectFaults(step, writer))
+      .holding(() => this.pass(step, writer))
       .catch((error: unknown) => {
         if (!context.signal.aborted) throw error;
       });
   };
 
-  private async injectFaults({ kind, database }: SqliteStep, { pid, worker }: Writer): Promise<void> {
-    const { context } = this;
-    const { faults, log, spec } = context;
-    const name = context.scrubbed(database);
-    const place = placeOfTransaction(kind, name, worker !== undefined);
+  private async pass({ kind, database }: SqliteStep, { pid, caller }: Writer): Promise<void> {
+    const { faults, log, spec, site, path, scrubbed } = this.context;
+    const [callee, injectedBefore] = [scrubbed(database), faults.injectedCount];
     const isGone = () => procFile(`${pid}/cmdline`) === '';
-    const arrival: Arrival = { place, label: `the write to ${name}`, isWrite: true, worker, isGone, holdsLock: true };
-    if (kind === 'write') await this.meetRival(arrival, pid);
-    else faults.noticeCaller(arrival);
-
-    const fault = isGone() ? undefined : faults.offer(place, allowed([KILL_AT[kind]], spec));
-    if (fault === undefined) return;
-    const number = faults.latestId(place)?.replace(/.*#/, '');
-    const when =
-      kind === 'write' ? `before transaction ${number} writes to` : `after transaction ${number} has written to`;
-    context.disturbed(0);
-    log.noteInjection(fault, `${when} ${name}`);
-    await context.killCaller(worker);
-  }
-
-  private async meetRival(arrival: Arrival, pid: number): Promise<void> {
-    const { faults, spec, site } = this.context;
-    const injectedBefore = faults.injectedCount;
-    await this.context.meet(arrival);
     const port = typeof spec.server?.port === 'number' ? spec.server.port : site.programPort;
-    this.wasRivalUnread ||= faults.injectedCount > injectedBefore && hasUnreadRequest(pid, port);
+    /** The thread goes on by itself, unless it is killed. */
+    const open = ({ fault, exposure }: CallEvent) => {
+      const number = exposure?.point?.replace(/.*#/, '');
+      const when =
+        kind === 'write' ? `before transaction ${number} writes to` : `after transaction ${number} has written to`;
+      if (fault !== null) log.noteInjection(fault, `${when} ${callee}`);
+      return { carryOut() {}, answer() {} };
+    };
+    await path.pass({
+      caller,
+      callee,
+      place: placeOfTransaction(kind, callee, caller.isWorker),
+      label: `the write to ${callee}`,
+      isWrite: true,
+      isGone,
+      holdsLock: true,
+      mayBeHeld: kind === 'write',
+      admit: () => {
+        this.wasRivalUnread ||= faults.injectedCount > injectedBefore && hasUnreadRequest(pid, port);
+        return { faults: [KILL_AT[kind]], isSpared: isGone(), open };
+      },
+    });
   }
 
   /** Undefined if the transaction is no point. The harness could not restart a program that it is still starting. */
@@ -84,7 +84,7 @@ export class SqlitePoints {
     if (faults.scopeName === undefined || deployment.isStarting || polls.isLearningRoutine) return undefined;
     const writer = this.writerOf(thread);
     if (writer === undefined) return undefined;
-    const key = `${faults.scopeName} ${writer.worker}`;
+    const key = `${faults.scopeName} ${writer.caller.name}`;
     const count = this.counts.get(key) ?? { all: 0, inBackground: 0 };
     const isInBackground = phase === 'background';
     const isTooMany = count.all >= MAX_TRANSACTIONS || (isInBackground && count.inBackground >= MAX_IN_BACKGROUND);
@@ -96,11 +96,10 @@ export class SqlitePoints {
 
   /** Undefined for a command that is not under test, such as a query. */
   private writerOf(thread: number): Writer | undefined {
-    const { target, commands, workers } = this.context.deployment;
     const pid = Number(/^Tgid:\s*(\d+)/m.exec(procFile(`${thread}/status`))?.[1]);
-    const hasProcess = (program: Program | undefined) =>
-      program?.isRunning === true && program.process.tree().includes(pid);
-    const [worker] = [...workers].find(([, program]) => hasProcess(program)) ?? [];
-    return worker !== undefined || [target, ...commands].some(hasProcess) ? { pid, worker } : undefined;
+    const caller = this.context.deployment.instances.find(
+      ({ service, pids }) => service.hasFaults && pids.includes(pid),
+    );
+    return caller && { pid, caller };
   }
 }

@@ -5,7 +5,7 @@
  */
 import { allowed, isAskedFor } from '../file/spec.ts';
 import { isAtStore, withCompanion } from '../history/points.ts';
-import type { Arrival } from '../sandbox/callers.ts';
+import type { Arrival } from '../messages/message.ts';
 import { appliesTo, opposite, type ServiceFault, type Step, sendEarlyAbort } from './client-faults.ts';
 import { COPY } from './concurrent-requests.ts';
 import { RivalHold } from './rival-hold.ts';
@@ -55,10 +55,9 @@ export class StepRivals {
   }
 
   /** Called before each call of the program. If a rival is due there, the call is held until the promise resolves. */
-  holdIfDue({ place, label, worker }: Arrival): Promise<void> | undefined {
+  holdIfDue({ place, label, caller }: Arrival): Promise<void> | undefined {
     const { step } = this;
-    if (step === undefined || this.rivalEnded !== undefined || worker !== undefined || !isAtStore(place))
-      return undefined;
+    if (step === undefined || this.rivalEnded !== undefined || caller.isWorker || !isAtStore(place)) return undefined;
     const { faults } = step.session.context;
     /** A call that comes again after a fault is a retry. It gets no points, since its first try has had the same rivals. */
     if (faults.injectedCount > 0 && this.offeredPlaces.has(place)) return undefined;

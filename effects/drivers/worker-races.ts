@@ -7,18 +7,19 @@
  */
 
 import type { FaultName } from '../../harness/search/faults.ts';
-import { allowed, formOf } from '../file/spec.ts';
+import { allowed, formOf, hasReplicas, hasWorker } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn } from '../history/events.ts';
 import { firstJobCallIn, isJobCall } from '../history/jobs.ts';
 import { withCompanion } from '../history/points.ts';
-import { type Arrival, CAN_TELL_CALLERS } from '../sandbox/callers.ts';
+import type { Arrival } from '../messages/message.ts';
+import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { COPY } from './concurrent-requests.ts';
 import type { RunParts } from './run-parts.ts';
 import { holdForRival, patienceFor } from './short-waits.ts';
-import type { Workers } from './workers.ts';
+import type { Supervisor } from './supervisor.ts';
 
 interface Host extends RunParts {
-  readonly workers: Workers;
+  readonly supervisor: Supervisor;
 }
 
 /** Who goes on while a call is held, as the ids of fault points have it. */
@@ -53,7 +54,7 @@ export class WorkerRaces {
   /** Told of each request, webhook and start of a script. Jobs wait for its end, and a paused worker goes on if it has none. */
   track<T>(request: Promise<T>, name?: string): Promise<T> {
     const { context } = this;
-    if (context.spec.worker === undefined) return request;
+    if (!hasWorker(context.spec)) return request;
     const ended = request.catch(() => {}).finally(() => this.openRequests.delete(ended));
     this.openRequests.add(ended);
     this.latestRequest = name;
@@ -94,7 +95,7 @@ export class WorkerRaces {
 
   /** Suspends the worker's processes, as a busy machine may. They go on at `resumeWorker`, or if a request waits for them. */
   pauseWorker(): void {
-    this.resume ??= this.context.workers.pause();
+    this.resume ??= this.context.supervisor.pause(this.context.deployment.workers);
   }
 
   resumeWorker(): void {
@@ -117,7 +118,7 @@ export class WorkerRaces {
    */
   holdIfDue(arrival: Arrival): Promise<void> | undefined {
     const { spec, faults, time, action } = this.context;
-    if (spec.worker === undefined || !CAN_TELL_CALLERS || this.state !== 'before race') return undefined;
+    if (!hasWorker(spec) || !CAN_TELL_CALLERS || this.state !== 'before race') return undefined;
     /** A call that comes again after a fault is a retry. It gets no points, since its first try has had the same rivals. */
     if (faults.injectedCount > 0 && this.offeredPlaces.has(arrival.place)) return undefined;
     this.offeredPlaces.add(arrival.place);
@@ -125,7 +126,7 @@ export class WorkerRaces {
     const offer = (companion: string, names: readonly FaultName[]) =>
       names.length === 0 ? undefined : faults.offer(withCompanion(arrival.place, companion), names);
 
-    if (arrival.worker === undefined) {
+    if (!arrival.caller.isWorker) {
       const mayHaveQueuedJob = arrival.isWrite && this.openRequests.size > 0;
       return mayHaveQueuedJob && offer(THE_WORKER, rival) ? this.letWorkerOvertake(arrival) : undefined;
     }
@@ -133,7 +134,7 @@ export class WorkerRaces {
      * A delay lets the job's lease expire. For the consumers of one instance, `time-passes` at the call does that already, so
      * it is offered here only for a second instance.
      */
-    const mayBeDelayed = (spec.workers ?? 1) > 1 && rival.length > 0 && arrival.holdsLock !== true;
+    const mayBeDelayed = hasReplicas(spec) && rival.length > 0 && arrival.holdsLock !== true;
     const delay = mayBeDelayed ? (time?.faults(action) ?? []) : [];
     const due = offer(ANOTHER_CONSUMER, [...rival, ...delay]);
     if (due !== undefined) return this.raceWithConsumer(arrival, due === 'time-passes');
@@ -143,12 +144,12 @@ export class WorkerRaces {
 
   /** While a call of a job is held, every other consumer works on what the queue gives it. */
   letOtherConsumersGoOn(): Promise<void> {
-    const { workers, events } = this.context;
+    const { events } = this.context;
     return this.racing(async () => {
       const firstEvent = events.length;
-      workers.startSecond();
+      this.startSpares();
       await this.letWorkerGoOn();
-      this.hasMissedSecondWorker ||= workers.isSecondStarting;
+      this.hasMissedSecondWorker ||= this.isSpareStarting;
       /**
        * A heartbeat is no second consumer. So only a call to a provider counts, or the statement with which the run's first job
        * began.
@@ -170,6 +171,23 @@ export class WorkerRaces {
     });
   }
 
+  private startSpares(): void {
+    const { deployment, log, supervisor } = this.context;
+    for (const spare of deployment.workers.filter(({ isSpare, program }) => isSpare && program === undefined)) {
+      log.noteAbout(spare, 'is started');
+      supervisor.start(spare);
+    }
+  }
+
+  /** A second replica has sent nothing yet, although the first one has shown that a worker does so without a job. */
+  private get isSpareStarting(): boolean {
+    const { deployment, events } = this.context;
+    const started = deployment.workers.filter(({ isSpare, program }) => isSpare && program !== undefined);
+    return (
+      deployment.routine.size > 0 && started.some(({ name }) => !callsIn(events).some(({ from }) => from === name))
+    );
+  }
+
   private letWorkerOvertake({ label }: Arrival): Promise<void> {
     this.context.log.noteInjection('rival', `it lets the worker go on while it holds ${label}`);
     return this.racing(async () => {
@@ -180,10 +198,10 @@ export class WorkerRaces {
   }
 
   private raceWithConsumer({ label, isGone }: Arrival, isAfterDelay: boolean): Promise<void> {
-    const { log, time, workers } = this.context;
+    const { log, time } = this.context;
     return this.racing(async () => {
       if (isAfterDelay) {
-        workers.startSecond();
+        this.startSpares();
         await time?.hold(label, isGone);
       } else log.noteInjection('rival', `it lets other consumers go on while it holds ${label}`);
       await this.letOtherConsumersGoOn();
@@ -205,13 +223,13 @@ export class WorkerRaces {
    * get the time of that job too, since a longer hold could let a lease expire. `requestMs`: the rest of the request that is held.
    */
   private async letWorkerGoOn(requestMs = 0): Promise<void> {
-    const { scheduler, workers, events, root, spec } = this.context;
+    const { scheduler, events, root, spec } = this.context;
     const { pickupMs = 0, workMs = 0 } = root?.jobTimes ?? {};
     const { settleMs, repairMs, runMs } = spec.limits;
     const firstEvent = events.length;
     const hasBegunJob = () => firstJobCallIn(events, firstEvent) !== undefined;
     /** An instance that sleeps at its start looks idle, but cannot take part in a race yet. */
-    if (workers.isSecondStarting) await scheduler.hold({ mostMs: repairMs, isOver: () => !workers.isSecondStarting });
+    if (this.isSpareStarting) await scheduler.hold({ mostMs: repairMs, isOver: () => !this.isSpareStarting });
     await scheduler.hold({ mostMs: requestMs + pickupMs, isOver: hasBegunJob });
     await scheduler.hold({ calmMs: settleMs, mostMs: runMs });
     if (hasBegunJob() && workMs > settleMs) await scheduler.hold({ mostMs: workMs });

@@ -3,7 +3,7 @@ import { nearestName } from '../../model/nearest-name.ts';
 import { STORES, type WrittenAction } from './flow-schema.ts';
 import type { Problem } from './problem.ts';
 import type { EffectsFile } from './schema.ts';
-import { type Action, BUILT_IN, flowPartsOf, keptNamesOf, routeFrom, type Spec, TOOL } from './spec.ts';
+import { type Action, BUILT_IN, flowPartsOf, hasWorker, keptNamesOf, routeFrom, type Spec, TOOL } from './spec.ts';
 
 const STATE_AFTER = { holds: 'held', makes: 'stands', undoes: 'gone' } as const;
 const CLAIMING = ['holds', 'makes', 'undoes'] as const;
@@ -85,9 +85,10 @@ export const isReturnPage = (action: Action, effect: string, state: string | und
   action.after.length > 0 && action.atMost !== 0 && action.claims.get(effect) === state;
 
 /** Whether the action may leave its work for later: to the file's worker, or behind a `pending` response that no webhook settles. */
-export function mayQueueJob({ routes }: Action, { worker, answers, services }: Spec): boolean {
+export function mayQueueJob({ routes }: Action, spec: Spec): boolean {
+  const { answers, services } = spec;
   const mayBePending = (routes[0]?.pending ?? answers?.pending) !== undefined;
-  return worker !== undefined || (mayBePending && services.every(({ webhook }) => webhook === undefined));
+  return hasWorker(spec) || (mayBePending && services.every(({ webhook }) => webhook === undefined));
 }
 
 function checkStores(spec: Spec, problem: Problem): void {
@@ -104,7 +105,7 @@ function checkStores(spec: Spec, problem: Problem): void {
       'Rename it.',
     );
     problem(
-      !JSON.stringify([spec[spec.kind], spec.worker, spec.env, spec.actions]).includes(`{${store}.`),
+      !JSON.stringify([spec.server, spec.ownServices, spec.env, spec.actions]).includes(`{${store}.`),
       [store],
       `Nothing leads the program to this ${store}.`,
       `Add "env" (a variable for its URL), or write {${store}.port} in a variable.`,
@@ -116,7 +117,7 @@ function checkStores(spec: Spec, problem: Problem): void {
 function checkClient(spec: Spec, problem: Problem): void {
   problem(spec.version === 1, ['client'], 'Version 1 has no "client".', 'Write "version": 2.');
   problem(
-    spec.serve?.run === undefined,
+    spec.written.serve?.run === undefined,
     ['client'],
     'A client needs a server that the harness starts.',
     'Write "serve" with "run".',
@@ -132,7 +133,7 @@ function checkClient(spec: Spec, problem: Problem): void {
 
 export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): void {
   const { actions, effects, books, services } = spec;
-  const lacksWorker = spec.workers !== undefined && spec.worker === undefined;
+  const lacksWorker = spec.written.workers !== undefined && !hasWorker(spec);
   problem(lacksWorker, ['workers'], 'The file has no "worker".', 'Add its command, or remove "workers".');
   const known = (
     written: string | undefined,
@@ -186,7 +187,7 @@ export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): vo
         `${name} needs exactly one way to be carried out.`,
         'Keep one, such as "call".',
       );
-      const isTool = spec.mcp !== undefined && at === undefined;
+      const isTool = spec.written.mcp !== undefined && at === undefined;
       problem(
         route.method !== '' && route.run === undefined && isTool !== (route.method === TOOL),
         place,

@@ -17,4 +17,4 @@ export const horizonOf = ({ clock, limits }: Spec): number =>
 export const nearHorizonOf = (spec: Spec): number =>
   Math.min(horizonOf(spec), Math.max(DEFAULT_HORIZON_MS, spec.limits.repairMs));
 
-export const repairTimeOf = ({ written }: Spec): number => written?.limits?.repairMs ?? DEFAULT_REPAIR_MS;
+export const repairTimeOf = ({ written }: Spec): number => written.limits?.repairMs ?? DEFAULT_REPAIR_MS;

@@ -3,6 +3,7 @@ import type { FaultName } from '../../harness/search/faults.ts';
 import { horizonOf } from './horizon.ts';
 import { retryWindowOf } from './lifetimes.ts';
 import type { Spec } from './spec.ts';
+import { hasWorker } from './spec.ts';
 
 /** An outage ends at the first of the two. */
 export interface OutageLimits {
@@ -20,13 +21,13 @@ export const usualOutageOf = ({ limits }: Spec): OutageLimits => ({ tries: limit
 
 /** For a program whose retries have outlasted the usual outage. A limit that the file sets stays. */
 export function longOutageOf(spec: Spec, fault: FaultName, isVirtual: boolean): OutageLimits {
-  const { outageTries = LONG_TRIES, outageMs = longMsOf(spec, fault, isVirtual) } = spec.written?.limits ?? {};
+  const { outageTries = LONG_TRIES, outageMs = longMsOf(spec, fault, isVirtual) } = spec.written.limits ?? {};
   return { tries: outageTries, ms: outageMs };
 }
 
 function longMsOf(spec: Spec, fault: FaultName, isVirtual: boolean): number {
-  const { worker, limits } = spec;
-  if (!isVirtual) return worker === undefined ? limits.outageMs : LONG_MS_OF_WORKER;
+  const { limits } = spec;
+  if (!isVirtual) return hasWorker(spec) ? LONG_MS_OF_WORKER : limits.outageMs;
   /** Under `deaf` the first try has taken effect, so the provider must still know its key when the outage ends. */
   const mostMs = fault === 'deaf' ? retryWindowOf(spec) / 2 : Infinity;
   return Math.max(limits.outageMs, Math.min(SHARE_OF_HORIZON * horizonOf(spec), mostMs));

@@ -70,8 +70,26 @@ export const LIMITS = {
 
 export type ServerSpec = NonNullable<EffectsFile['mcp']>;
 
-export interface Spec
-  extends Omit<EffectsFile, 'services' | 'effects' | 'limits' | 'given' | 'actions' | 'books' | 'always' | 'allow'> {
+/** A part of the user's own code. The reader makes one of each of `run`, `serve`, `mcp`, `worker` and `services.NAME.run`. */
+export interface OwnService {
+  readonly name: string;
+  /** A server listens on a port, a worker takes its jobs from elsewhere, and a script makes its calls and exits. */
+  readonly kind: 'server' | 'worker' | 'script';
+  /** Undefined if it is running already, or if all actions are commands. */
+  readonly run: string | undefined;
+  readonly env: Readonly<Record<string, string>>;
+  readonly replicas: number;
+  /** Otherwise it stands for another machine, which no kill or power cut hits. */
+  readonly hasFaults: boolean;
+}
+
+/** `run` stays, as the command of a file of hooks. */
+type Translated = 'serve' | 'mcp' | 'worker' | 'workers';
+type Completed = 'services' | 'effects' | 'limits' | 'given' | 'actions' | 'books' | 'always' | 'allow';
+
+export interface Spec extends Omit<EffectsFile, Translated | Completed> {
+  /** The first is the one that the client drives. */
+  readonly ownServices: readonly [OwnService, ...OwnService[]];
   /** Each fault that is not left out was asked for by its name. */
   readonly isSelected?: boolean;
   /** The faults that `--only` leaves out, and the file does not. */
@@ -92,11 +110,14 @@ export interface Spec
   readonly limits: Readonly<typeof LIMITS & { holdMs?: number }>;
   /** The line of a member, by its JSON pointer. Absent if the file was not read from text. */
   readonly lineOf?: LineOf | undefined;
-  /** The file, if it was read. Once its client has been watched, it has that one's requests. */
-  readonly written?: EffectsFile;
+  /** The file as written. Once its client has been watched, it has that one's requests. */
+  readonly written: EffectsFile;
   /** What was left out of those requests. */
   readonly clientNotes?: readonly string[];
 }
+
+export const hasWorker = ({ ownServices }: Spec): boolean => ownServices.some(({ kind }) => kind === 'worker');
+export const hasReplicas = ({ ownServices }: Spec): boolean => ownServices.some(({ replicas }) => replicas > 1);
 
 /** The placeholders that no kept value may replace. */
 export const BUILT_IN = ['order', 'schedule', 'key', 'dir', 'here', 'port'];

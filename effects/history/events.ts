@@ -14,11 +14,6 @@ export const PROGRAM = 'program';
 export const CLIENT = 'client';
 export const CLOCK = 'clock';
 
-/** The instances of the file's `worker`. The second runs only in a race between two consumers. */
-export const WORKER = 'worker';
-export const SECOND_WORKER = 'second worker';
-export type WorkerName = typeof WORKER | typeof SECOND_WORKER;
-
 /** The `reply` of a request to which no response came. */
 export const NO_REPLY = 'no reply';
 /** The `reply` of a call whose caller had closed the connection when the response was ready. */
@@ -118,6 +113,7 @@ interface Recorded {
  */
 export interface CallEvent extends Recorded {
   readonly type: 'call';
+  /** An instance of one of the user's services, the client, or a provider that sends a webhook. */
   readonly from: string;
   readonly to: string;
   /** The method and path, or the text of a statement without its values. */
@@ -132,9 +128,8 @@ export interface CallEvent extends Recorded {
   /** The header or field that looks like a key, if the request has none where the service takes it. */
   readonly otherKey?: string | undefined;
   readonly phase?: Phase | undefined;
-  /** Set if a process of the worker has made the call. */
-  readonly worker?: WorkerName | undefined;
-  /** Which start of the program it belongs to, counted from 1. */
+  readonly isOfWorker?: boolean;
+  /** Which start of its instance it belongs to, counted from 1. */
   readonly incarnation: number;
   readonly fault: FaultName | null;
   readonly exposure?: Exposure;
@@ -211,6 +206,7 @@ export interface NoteEvent extends Recorded {
   readonly type: 'note';
   readonly kind: 'crash' | 'restart' | 'other';
   readonly party: string;
+  readonly isOfWorker?: boolean;
   /** It follows the name of the party: "is killed". */
   readonly text: string;
   /** The same as a whole clause in the past tense, such as "the program was killed", for the text of a cause. */
@@ -238,6 +234,22 @@ export const changesIn = (event: Event): readonly Change[] => (event.type === 'n
 export const callsIn = (events: readonly Event[]): readonly CallEvent[] =>
   events.filter((event) => event.type === 'call');
 
+/** What a call has until more is known of it. */
+export const BLANK_CALL = {
+  type: 'call',
+  effect: null,
+  verb: null,
+  subject: '',
+  key: null,
+  fault: null,
+  changes: [],
+  isReplay: false,
+  outcome: 'unknown',
+  reply: '',
+} as const;
+
+/** The user's code has made it, and not the client or a provider. */
+export const isOwnCall = ({ to }: CallEvent): boolean => to !== PROGRAM;
 export const isWebhook = ({ from, to }: CallEvent): boolean => to === PROGRAM && from !== CLIENT;
 
 /** It is an exchange at a port under `allow`. */
@@ -273,7 +285,7 @@ export const hasStoredError = (events: readonly Event[]): boolean =>
 
 /** The last call that the program made for a request, if that call found a lock taken which never expires. */
 export function lockedOutAt(events: readonly Event[]): CallEvent | undefined {
-  const last = callsIn(events).findLast(({ from, phase }) => from === PROGRAM && phase === undefined);
+  const last = callsIn(events).findLast((call) => isOwnCall(call) && call.phase === undefined);
   return last?.lock === 'lasts' ? last : undefined;
 }
 

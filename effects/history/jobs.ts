@@ -1,5 +1,5 @@
 /** What a history shows of the worker's jobs: where each was taken and acknowledged. It knows no queue library, only statements. */
-import { type CallEvent, callsIn, type Event, isCrash, isRestart, PROGRAM, SECOND_WORKER, WORKER } from './events.ts';
+import { type CallEvent, callsIn, type Event, isCrash, isOwnCall, isRestart } from './events.ts';
 import { hasFoundNothing, hasWritten, isBookkeeping, shareTable } from './statements.ts';
 import { sentAt, timeOf } from './time.ts';
 
@@ -14,21 +14,21 @@ export const removesItem = ({ label }: Pick<CallEvent, 'label'>): boolean =>
 
 /** A call that the worker makes only when it has a job. */
 export const isJobCall = (call: CallEvent): boolean =>
-  call.worker !== undefined && call.isRoutine !== true && !isBookkeeping(call);
+  call.isOfWorker === true && call.isRoutine !== true && !isBookkeeping(call);
 
 /** A call that makes or reads no effect, and that has gone well, may be a ping or a poll. */
 export const isTellingProviderCall = ({ isStatement, verb, fault, exchange }: CallEvent): boolean =>
   isStatement !== true && (verb !== null || fault !== null || exchange === 'order');
 
 export const isWorkerCrash = (event: Event): boolean =>
-  event.type === 'note' && isCrash(event) && (event.party === WORKER || event.party === SECOND_WORKER);
+  event.type === 'note' && isCrash(event) && event.isOfWorker === true;
 
 export const isWorkerRestart = (event: Event): boolean =>
-  event.type === 'note' && isRestart(event) && (event.party === WORKER || event.party === SECOND_WORKER);
+  event.type === 'note' && isRestart(event) && event.isOfWorker === true;
 
 export const hasFaultAtWorker = (events: readonly Event[]): boolean =>
   events.some(
-    (event) => isWorkerCrash(event) || (event.type === 'call' && event.worker !== undefined && event.fault !== null),
+    (event) => isWorkerCrash(event) || (event.type === 'call' && event.isOfWorker === true && event.fault !== null),
   );
 
 /** One delivery of a job to a worker. A queue in files or behind an unseen port shows neither of its two statements. */
@@ -51,7 +51,7 @@ interface Queue {
 
 function queueIn(events: readonly Event[]): Queue {
   const producerWrites = callsIn(events).filter(
-    (call) => call.from === PROGRAM && call.worker === undefined && hasWritten(call, events),
+    (call) => isOwnCall(call) && !call.isOfWorker && hasWritten(call, events),
   );
   const isQueueSeen = producerWrites.some(({ access }) => access !== undefined && access.tables.length > 0);
   const touchesQueue = (call: CallEvent) => producerWrites.some((write) => shareTable(write, call));
@@ -70,14 +70,14 @@ function firstJobCallOf(calls: readonly CallEvent[], { isSignOfJob }: Queue): Ca
 
 /** With which call the worker has begun a job, from the event with this index on. A heartbeat before that does not count. */
 export function firstJobCallIn(events: readonly Event[], firstEvent = 0): CallEvent | undefined {
-  const callsOfWorker = callsIn(events.slice(firstEvent)).filter(({ worker }) => worker !== undefined);
+  const callsOfWorker = callsIn(events.slice(firstEvent)).filter(({ isOfWorker }) => isOfWorker);
   return firstJobCallOf(callsOfWorker, queueIn(events));
 }
 
 /** Whether the worker has looked at a table that the program has written, from the event with this index on, and has found nothing. */
 export function hasPolledInVain(events: readonly Event[], firstEvent: number): boolean {
   const { touchesQueue } = queueIn(events);
-  const isEmptyPoll = (call: CallEvent) => call.worker !== undefined && touchesQueue(call) && hasFoundNothing(call);
+  const isEmptyPoll = (call: CallEvent) => call.isOfWorker === true && touchesQueue(call) && hasFoundNothing(call);
   return callsIn(events.slice(firstEvent)).some(isEmptyPoll);
 }
 
@@ -87,11 +87,11 @@ export function deliveriesIn(events: readonly Event[]): readonly Delivery[] {
   const queue = queueIn(events);
   const restarts = events.filter(isWorkerRestart);
   const starts = new Map<string, CallEvent[]>();
-  for (const call of calls.filter(({ worker }) => worker !== undefined).toSorted((a, b) => sentAt(a) - sentAt(b))) {
+  for (const call of calls.filter(({ isOfWorker }) => isOfWorker).toSorted((a, b) => sentAt(a) - sentAt(b))) {
     const earlierRestarts = restarts.filter(
-      (restart) => restart.type === 'note' && restart.party === call.worker && timeOf(restart) < sentAt(call),
+      (restart) => restart.type === 'note' && restart.party === call.from && timeOf(restart) < sentAt(call),
     );
-    const start = `${call.worker} ${earlierRestarts.length}`;
+    const start = `${call.from} ${earlierRestarts.length}`;
     starts.set(start, [...(starts.get(start) ?? []), call]);
   }
   return [...starts.values()].flatMap((ofStart) => deliveriesOfStart(ofStart, queue, events));

@@ -12,6 +12,7 @@ import {
   type Event,
   HUNG_UP,
   isCrash,
+  isOwnCall,
   isUnclear,
   isWebhook,
   NO_REPLY,
@@ -126,13 +127,10 @@ class Attribution {
     const jobNames = this.notes.flatMap((note) => jobIn(note) ?? []);
     this.scheduledJobs = new Map(jobNames.map((name) => [name, newLane(`job ${name}`)]));
     this.calls = callsIn(events)
-      .filter(({ from }) => from === PROGRAM)
+      .filter(isOwnCall)
       .toSorted((a, b) => sentAt(a) - sentAt(b));
     const isInBackground = (call: CallEvent) =>
-      call.worker === undefined &&
-      call.phase !== 'recover' &&
-      this.handlers.length > 0 &&
-      this.openAt(call).length === 0;
+      !call.isOfWorker && call.phase !== 'recover' && this.handlers.length > 0 && this.openAt(call).length === 0;
     this.backgroundKinds = new Set([...knownBackgroundKinds, ...this.calls.filter(isInBackground).map(kindOfCall)]);
   }
 
@@ -157,10 +155,10 @@ class Attribution {
    * this call is over before that one goes on, it must come from another consumer.
    */
   private consumerOf(call: CallEvent): Lane | undefined {
-    if (call.worker === undefined) return undefined;
+    if (!call.isOfWorker) return undefined;
     const isStillPaused = (earlier: CallEvent) => earlier.isRoutine !== true && timeOf(earlier) > endOf(call);
-    const isFirstConsumerPaused = this.consumers.get(call.worker)?.calls.some(isStillPaused) === true;
-    const name = isFirstConsumerPaused ? `${call.worker}'s other consumer` : call.worker;
+    const isFirstConsumerPaused = this.consumers.get(call.from)?.calls.some(isStillPaused) === true;
+    const name = isFirstConsumerPaused ? `${call.from}'s other consumer` : call.from;
     const lane = this.consumers.get(name) ?? { ...newLane(name), isWorker: true };
     this.consumers.set(name, lane);
     return lane;

@@ -1,5 +1,5 @@
 /** Tells what is *news* while time passes, and what is only an idle program's polls and heartbeats. */
-import { type CallEvent, changesIn, type Event, PROGRAM } from './events.ts';
+import { type CallEvent, changesIn, type Event, isOwnCall } from './events.ts';
 import { isJobCall } from './jobs.ts';
 import { hasChangedRows, hasFoundNothing, reportsChangedRows } from './statements.ts';
 
@@ -24,7 +24,7 @@ function isNewsOnce(call: CallEvent): boolean {
 export function newsIn(events: readonly Event[], knownCalls: Set<string>): readonly Event[] {
   return events.filter((event) => {
     if (event.type !== 'call') return event.type === 'late' || event.kind !== 'other';
-    if (event.from !== PROGRAM || event.fault !== null || event.changes.length > 0) return true;
+    if (!isOwnCall(event) || event.fault !== null || event.changes.length > 0) return true;
     const call = `${event.to} ${event.label} ${event.reply}`;
     if (knownCalls.has(call) || !isNewsOnce(event)) return false;
     knownCalls.add(call);

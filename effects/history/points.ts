@@ -47,7 +47,7 @@ export function statementAt(place: string): { readonly isSql: boolean; readonly 
   return label === undefined ? undefined : { isSql: store === 'sql', label };
 }
 
-/** `drivers/port-faults.ts` explains them. */
+/** `drivers/port-messages.ts` explains them. */
 export type ExchangeKind = 'order' | 'shared' | 'push' | 'sequel' | 'size';
 
 /** Such as `port(5672, order)`, or `port(5672, 21 bytes)`. */

@@ -38,7 +38,7 @@ export async function probe(
 ): Promise<string | undefined> {
   const { context, server } = session;
   const statusAt = async (path: string) => {
-    await session.process.ensureRunning();
+    await context.supervisor.ensureRunning();
     context.watchdog.watch(`the request POST ${path}`);
     const { answer, hangUp } = (await new HttpPort(context, server).prepare('POST', path, {}, {}))();
     const timer = setTimeout(hangUp, PATIENCE_MS);

@@ -15,6 +15,7 @@ import { deliverLateCalls } from '../drivers/settling.ts';
 import { settle } from '../drivers/short-waits.ts';
 import { type Effect, routeFrom } from '../file/spec.ts';
 import {
+  BLANK_CALL,
   type CallEvent,
   type Change,
   CLIENT,
@@ -47,7 +48,7 @@ export const playOf =
     subjectOf: () => context.order,
     async run() {
       const session = new Session(context, httpClient, NOTHING_TO_READ);
-      await session.process.ensureRunning();
+      await context.supervisor.ensureRunning();
       await work(session);
       return EMPTY_RECORDING;
     },
@@ -55,18 +56,8 @@ export const playOf =
 
 /** Records a request of the client. The function that is returned takes its status: a success leads the customer to pay. */
 function asked(context: RunContext, label: string): (status: number) => void {
-  const { incarnation, order: subject } = context;
-  const about = {
-    effect: null,
-    verb: null,
-    subject,
-    key: null,
-    incarnation,
-    fault: null,
-    changes: [],
-    isReplay: false,
-  };
-  const event: CallEvent = { type: 'call', from: CLIENT, to: PROGRAM, label, ...about, outcome: 'unknown', reply: '' };
+  const { incarnation } = context.deployment.front;
+  const event: CallEvent = { ...BLANK_CALL, from: CLIENT, to: PROGRAM, label, subject: context.order, incarnation };
   context.record(event);
   return (status) => {
     event.outcome = status < 400 ? 'ok' : outcomeOfStatus(status);

@@ -1,9 +1,11 @@
-/** A call over HTTP, as the executor of faults needs it. It completes the call's event with what the caller gets. */
+/** A call over HTTP, as the path of faults needs it. It completes the call's event with what the caller gets. */
 import type { ServerResponse } from 'node:http';
+import type { CallFault } from '../../harness/search/faults.ts';
 import { preciseTime } from '../../io/clock.ts';
 import { type CallEvent, HUNG_UP, outcomeOfStatus } from '../history/events.ts';
+import type { Transport } from '../messages/message.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import type { Backend } from './backend.ts';
-import type { Connection } from './executor.ts';
 import type { RawReply, RawRequest, Reply } from './request.ts';
 
 export const errorOf = (status: number, message: string): Reply => ({
@@ -15,16 +17,14 @@ export interface Wire {
   readonly backend: Backend;
   readonly raw: RawRequest;
   readonly response: ServerResponse;
-  readonly sentAt: number;
-  readonly worker: CallEvent['worker'];
+  readonly caller: Instance;
 }
 
 export function httpExchange(
-  { backend, raw, response, sentAt }: Wire,
+  { backend, raw, response }: Wire,
   event: CallEvent,
-  carryOut: (how: Parameters<Connection['carryOut']>[0]) => Promise<Reply>,
-): Connection {
-  event.sentAt = sentAt;
+  carryOut: (how: CallFault['effect']) => Promise<Reply>,
+): Transport {
   /** A request that has not been carried out has no true answer but this. */
   let truth = errorOf(503, 'unavailable');
   return {

@@ -1,28 +1,20 @@
 /** The services of one run as the program meets them: each call is recorded, and gets the fault that is due. */
 import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { CALL_FAULT_NAMES, type CallFaultName, faultNamed } from '../../harness/search/faults.ts';
-import { preciseTime } from '../../io/clock.ts';
+import { CALL_FAULT_NAMES, faultNamed } from '../../harness/search/faults.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { isNestedTooDeeply, MAX_NESTING } from '../../io/values.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
 import { type Time, WAITS, type Wait } from '../clock/time.ts';
 import { type Lookups, nearestOf } from '../file/lookups.ts';
-import { allowed, type Effect, isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
-import {
-  type CallEvent,
-  callsIn,
-  type Event,
-  type Exposure,
-  type Phase,
-  PROGRAM,
-  type WorkerName,
-} from '../history/events.ts';
+import { allowed, isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
+import { type CallEvent, callsIn, type Event, type Phase } from '../history/events.ts';
 import { isProviderWrite } from '../history/points.ts';
-import type { Arrival } from '../sandbox/callers.ts';
+import type { FaultPath } from '../messages/fault-path.ts';
+import type { Admitted, Message, Transport } from '../messages/message.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import { Aftermath } from './aftermath.ts';
 import { Backend } from './backend.ts';
-import { type Conditions, Executor } from './executor.ts';
 import { endOf } from './expiry.ts';
 import { lookUpConditions, lookUpFields, otherKeyIn, whyUnread } from './fields.ts';
 import { errorOf, httpExchange, send, type Wire } from './http-exchange.ts';
@@ -30,24 +22,28 @@ import { Ledger, type News, type Thing } from './ledger.ts';
 import { toolRequest } from './mcp.ts';
 import { Pages } from './pages.ts';
 import { isQuirk, quirksAt } from './quirks.ts';
-import { type Call, callOf, httpRequest, type RawRequest, type Request } from './request.ts';
+import { type Call, callOf, httpRequest, type RawRequest, type Reply, type Request } from './request.ts';
 
 /** What the provider needs of the run. */
-export interface Host extends Conditions {
+export interface Host {
+  readonly path: FaultPath;
+  readonly signal: AbortSignal;
+  now(): number;
+  disturbed(ms: number): void;
   readonly spec: Spec;
   readonly nonce: string;
   readonly time: Time | undefined;
-  readonly deployment: { readonly offset: number; readonly upstreams: ReadonlyMap<string, Backend['connect']> };
+  readonly deployment: {
+    readonly offset: number;
+    readonly upstreams: ReadonlyMap<string, Backend['connect']>;
+    callerOf(socket: Socket | null): Instance;
+  };
   readonly events: readonly Event[];
   readonly phase: Phase | undefined;
   readonly isFaultless: boolean;
   readonly lookups: Lookups;
   record(event: Event): void;
-  exposureAt(place: string, faults: readonly CallFaultName[]): Exposure;
-  subjectOf(call: Call, worker?: WorkerName): string | undefined;
-  /** Holds a call while another request runs. */
-  meet(arrival: Arrival): Promise<void>;
-  readonly workers: { ownerOf(socket: Socket | null): WorkerName | undefined };
+  subjectOf(call: Call, caller?: Instance): string | undefined;
   readonly polls: { noticeCall(place: string): void; readonly isLearningRoutine: boolean };
   readonly scheduler: Scheduler;
   /** The run cannot be judged. */
@@ -65,8 +61,6 @@ export interface Outbox {
   drain(): Promise<void>;
 }
 
-type Recorded = CallEvent & { readonly fault: CallFaultName | null };
-
 const WRITE_FAULTS = CALL_FAULT_NAMES.filter((name) => !isQuirk(name));
 const READ_FAULTS = CALL_FAULT_NAMES.filter((name) => faultNamed(name).atReads);
 
@@ -82,9 +76,8 @@ export class Provider {
   private readonly host: Host;
   private readonly ledger: Ledger;
   private readonly backends: ReadonlyMap<string, Backend>;
-  private readonly executor: Executor;
   private readonly aftermath: Aftermath;
-  private readonly open = new Set<Promise<void>>();
+  private readonly open = new Set<Promise<unknown>>();
   private calls = 0;
   /** The machine's time at the first news. */
   private epoch: number | undefined;
@@ -94,7 +87,6 @@ export class Provider {
 
   constructor(host: Host) {
     this.host = host;
-    this.executor = new Executor(host, (work) => this.track(work));
     this.pages = new Pages(host);
     this.aftermath = new Aftermath(host, this.pages);
     this.ledger = new Ledger(
@@ -109,11 +101,6 @@ export class Provider {
 
   get things(): readonly Thing[] {
     return this.ledger.things;
-  }
-
-  /** The calls that the program retried until their outage was over. */
-  get outlastedOutages(): ReadonlySet<string> {
-    return this.executor.outlasted;
   }
 
   /** In how many ms a hold or a page ends. */
@@ -159,8 +146,8 @@ export class Provider {
       return;
     }
     backend.connect = this.host.deployment.upstreams.get(service);
-    const worker = this.host.workers.ownerOf(response.socket);
-    this.track(this.answer({ backend, raw, response, worker, sentAt: preciseTime() }), () => response.destroy());
+    const caller = this.host.deployment.callerOf(response.socket);
+    this.track(this.answer({ backend, raw, response, caller }), () => response.destroy());
   }
 
   /** During the work, each call that writes waits at the gate before it takes effect. */
@@ -174,7 +161,7 @@ export class Provider {
   }
 
   endOutages({ alsoOfWorker = false } = {}): void {
-    this.executor.endOutages(alsoOfWorker);
+    this.host.path.endOutages(alsoOfWorker);
     this.aftermath.passTime();
   }
 
@@ -184,7 +171,7 @@ export class Provider {
   }
 
   async deliverLate(): Promise<void> {
-    this.executor.deliverLate();
+    await this.host.path.deliverLate();
     await this.idle();
     this.aftermath.passTime();
     await this.outbox?.drain();
@@ -202,26 +189,36 @@ export class Provider {
     return backend === undefined ? Infinity : endOf(backend.service, thing) - this.host.now();
   }
 
-  /**
-   * Lets a rival meet a call, and time pass before it arrives. Returns what is awaited between its effect and its answer, or
-   * nothing if its caller has given up, and the file says that no request comes `late`.
-   */
-  private async hold({ response, worker }: Wire, name: string, label: string, waits: readonly Wait[], effect?: Effect) {
-    const { time, spec } = this.host;
-    const isGone = () => response.destroyed;
-    const jumped = time?.jumpMs;
-    await this.host.meet({ place: name, label, isWrite: isProviderWrite(name), worker, isGone });
-    const wait = time?.at(name, waits, effect);
-    if (wait === 'a slow request') await time?.hold(label, isGone);
-    if (wait === 'a slow customer') this.pages.isSlow = true;
-    if (jumped !== time?.jumpMs && isGone() && allowed(['late'], spec, effect).length === 0) return undefined;
-    return async () => {
-      if (wait === 'a slow reply') await time?.hold(`the reply to ${label}`, isGone);
-      if (wait === 'downtime') await time?.crash(() => response.destroy(), worker);
+  /** A call is dropped if its caller has given up while time passed, and the file says that no request comes `late`. */
+  private async pass(
+    { backend: { service }, response, caller }: Wire,
+    request: Request,
+    message: Pick<Message, 'place' | 'mayBeHeld' | 'waits' | 'effect' | 'admit'>,
+  ): Promise<void> {
+    const { host } = this;
+    const { place, effect } = message;
+    const [isWrite, isGone, jumped] = [isProviderWrite(place), () => response.destroyed, host.time?.jumpMs];
+    const admit: Message['admit'] = (wait) => {
+      if (wait === 'a slow customer') this.pages.isSlow = true;
+      if (jumped !== host.time?.jumpMs && isGone() && allowed(['late'], host.spec, effect).length === 0)
+        return undefined;
+      if (!isWrite) host.polls.noticeCall(place);
+      const admitted = message.admit(wait);
+      const facts = { label: labelOf(service, request), otherKey: otherKeyIn(service, request), phase: host.phase };
+      return admitted && { ...admitted, facts: { ...facts, ...admitted.facts } };
     };
+    await host.path.pass({
+      ...message,
+      caller,
+      callee: service.name,
+      label: routeText(request),
+      isWrite,
+      isGone,
+      admit,
+    });
   }
 
-  private track(work: Promise<void>, failed?: () => void): void {
+  private track(work: Promise<unknown>, failed?: () => void): void {
     const done = work
       .catch((error: unknown) => {
         failed?.();
@@ -253,14 +250,16 @@ export class Provider {
     }
     if (named === undefined && service.upstream === undefined)
       this.unknownReads.set(what, this.host.scheduler.isLate && this.unknownReads.get(what) !== false);
-    const waited =
-      named &&
-      (await this.hold(wire, `${service.name} ${named.route}`, routeText(request), ['a slow request', 'a slow reply']));
-    if (named !== undefined && waited === undefined) return;
-    const faults = named === undefined ? [] : allowed(READ_FAULTS, this.host.spec);
-    const event = this.record(wire, request, `${service.name} ${named?.route ?? 'other'}`, faults);
-    const reply = () => backend.passed(raw, named?.reply() ?? unknown).finally(waited);
-    return this.executor.execute(event, httpExchange(wire, event, reply));
+    const reply = () => backend.passed(raw, named?.reply() ?? unknown);
+    return this.pass(wire, request, {
+      place: `${service.name} ${named?.route ?? 'other'}`,
+      mayBeHeld: named !== undefined,
+      waits: named === undefined ? [] : ['a slow request', 'a slow reply'],
+      admit: () => ({
+        faults: named === undefined ? [] : READ_FAULTS,
+        open: (event) => httpExchange(wire, event, reply),
+      }),
+    });
   }
 
   private async answerCall(wire: Wire, call: Call): Promise<void> {
@@ -277,89 +276,62 @@ export class Provider {
     const isPage = isFirst(route.verb) && backend.dialect.awaitsCustomer(call);
     const waits: Wait[] = isRead(route.verb) ? ['a slow reply'] : [...WAITS];
     if (isPage && spec.actions.length > 0) waits.push('a slow customer');
-    const waited = await this.hold(wire, `${effect.name}.${route.verb}`, routeText(request), waits, effect);
-    if (waited === undefined) return;
+    const admit = () => this.admit(wire, call, isPage);
+    return this.pass(wire, request, { place: `${effect.name}.${route.verb}`, mayBeHeld: true, waits, effect, admit });
+  }
+
+  private admit(wire: Wire, call: Call, isPage: boolean): Admitted {
+    const { backend } = wire;
+    const { effect, route } = call;
     if (this.forgotten.delete(`${effect.at} ${backend.keyOf(call)}`))
       this.host.record({ type: 'note', kind: 'other', party: effect.at ?? '', text: 'has forgotten the key by now' });
     this.pages.letCustomersPay();
     if (route.verb === 'read') this.pages.lookedUp(backend.target(call));
     const canDecline = backend.canDecline(call);
-    const kinds = isRead(route.verb)
+    const faults = isRead(route.verb)
       ? READ_FAULTS
       : [
           ...WRITE_FAULTS.filter((each) => faultNamed(each).effect !== 'refusal' || canDecline),
-          ...quirksAt(call, backend, spec),
+          ...quirksAt(call, backend, this.host.spec),
         ];
     const subject =
       (isFirst(route.verb) && call.id === undefined ? undefined : backend.target(call)?.subject) ??
-      this.host.subjectOf(call, wire.worker) ??
+      this.host.subjectOf(call, wire.caller) ??
       '';
-    const about = {
+    const facts = {
       effect: effect.name,
       verb: route.verb,
       subject,
       key: backend.keyOf(call),
       ...(isPage && { isPage }),
     };
-    const event = this.record(
-      wire,
-      request,
-      `${effect.name}.${route.verb}`,
-      allowed(kinds, this.host.spec, effect),
-      about,
-    );
-    if (event.fault === 'falls-silent')
-      for (const { verb } of effect.routes)
-        this.executor.beginOutage(`${effect.name}.${verb}`, subject, 'request-lost');
-    this.origins.set(call, event);
-    if (!isRead(route.verb)) await this.gate?.();
-    const exchange = httpExchange(wire, event, async (how) => {
-      /** The mock changes the ledger before the first `await`. */
-      this.isInCall = how !== 'late';
-      const answered = this.aftermath.carryOut(backend, call, event);
-      this.isInCall = false;
-      const { reply, changes, isReplay, failure, caveat } = await answered;
-      if (how === 'late') this.host.record({ type: 'late', call: event, changes });
-      else Object.assign(event, { changes, isReplay, failure, caveat });
-      await this.outbox?.beforeAnswer();
-      await waited();
-      return reply;
-    });
-    return this.executor.execute(event, exchange);
+    return { faults, facts, open: (event) => this.transportOf(wire, call, event) };
   }
 
-  private record(
-    { backend: { service }, worker }: Wire,
-    request: Request,
-    name: string,
-    faults: readonly CallFaultName[],
-    about: Pick<CallEvent, 'effect' | 'verb' | 'subject' | 'key' | 'isPage'> = {
-      effect: null,
-      verb: null,
-      subject: '',
-      key: null,
-    },
-  ): Recorded {
-    const { incarnation, phase } = this.host;
-    if (about.verb === null || isRead(about.verb)) this.host.polls.noticeCall(name);
-    const fault = this.executor.faultFor(name, about.subject, faults, worker !== undefined);
-    const unanswered = { changes: [], isReplay: false, outcome: 'unknown', reply: '' } as const;
-    const event: Recorded = {
-      type: 'call',
-      from: PROGRAM,
-      to: service.name,
-      label: labelOf(service, request),
-      incarnation,
-      phase,
-      worker,
-      otherKey: otherKeyIn(service, request),
-      fault,
-      exposure: this.host.exposureAt(name, faults),
-      ...about,
-      ...unanswered,
-    };
-    this.host.record(event);
-    return event;
+  private async transportOf(wire: Wire, call: Call, event: CallEvent): Promise<Transport> {
+    const { effect, route } = call;
+    if (event.fault === 'falls-silent')
+      for (const { verb } of effect.routes)
+        this.host.path.beginOutage(`${effect.name}.${verb}`, event.subject, 'request-lost');
+    this.origins.set(call, event);
+    if (!isRead(route.verb)) await this.gate?.();
+    return httpExchange(wire, event, (how) => {
+      const reply = this.carryOut(wire.backend, call, event, how === 'late');
+      if (how === 'late') this.track(reply);
+      return reply;
+    });
+  }
+
+  private async carryOut(backend: Backend, call: Call, event: CallEvent, isLate: boolean): Promise<Reply> {
+    /** The mock changes the ledger before the first `await`. */
+    this.isInCall = !isLate;
+    const answered = this.aftermath.carryOut(backend, call, event);
+    this.isInCall = false;
+    const { reply, changes, isReplay, failure, caveat } = await answered;
+    if (isLate) this.host.record({ type: 'late', call: event, changes });
+    else Object.assign(event, { changes, isReplay, failure, caveat });
+    await this.outbox?.beforeAnswer();
+    return reply;
   }
 }
 

@@ -8,14 +8,17 @@ import {
   EVENTS_PATH,
   isFirst,
   LIMITS,
+  type OwnService,
   type Route,
   routeFrom,
   routeText,
+  type ServerSpec,
   type Service,
   type Spec,
   TOOL,
   VERBS,
 } from '../file/spec.ts';
+import { PROGRAM } from '../history/events.ts';
 import { PRESETS, presetAt } from '../provider/presets/index.ts';
 
 const firstPaths = (routes: readonly Route[]): readonly string[] =>
@@ -69,6 +72,24 @@ function effectFrom(name: string, written: WrittenEffect, file: EffectsFile): Ef
   return { ...kind.members, ...written, name, routes };
 }
 
+function ownServicesOf(file: EffectsFile, server: ServerSpec | undefined): Spec['ownServices'] {
+  const { run = file.run, port, env = {} } = server ?? {};
+  const portVariable = typeof port === 'string' ? { [port.slice('env:'.length)]: '{port}' } : {};
+  const usual = { kind: 'server', env: {}, replicas: 1, hasFaults: true } as const;
+  const first: OwnService = {
+    ...usual,
+    name: PROGRAM,
+    kind: server ? 'server' : 'script',
+    run,
+    env: { ...env, ...portVariable },
+  };
+  const further: OwnService[] = [
+    { ...usual, name: 'worker', kind: 'worker', run: file.worker, env, replicas: file.workers ?? 1 },
+    ...Object.entries(file.services ?? {}).map(([name, each]) => ({ ...usual, name, run: each.run, hasFaults: false })),
+  ];
+  return [first, ...further.filter((each) => each.run !== undefined)];
+}
+
 export function specOf(file: EffectsFile): Spec {
   const effects = Object.entries(file.effects).map(([name, written]) => effectFrom(name, written, file));
   const services = Object.entries(file.services ?? {}).map(([name, written]): Service => {
@@ -98,6 +119,8 @@ export function specOf(file: EffectsFile): Spec {
     exemptPorts: (file.allow ?? []).flatMap((each) =>
       typeof each === 'object' && each.faults === false ? each.port : [],
     ),
+    written: file,
+    ownServices: ownServicesOf(file, server),
     kind,
     server,
     services,

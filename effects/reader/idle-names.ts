@@ -31,8 +31,9 @@ export function reportIdleNames(spec: Spec, lookups: Lookups): void {
     ...spec.services.map(({ name }) => `${name}.url`),
   ];
   const check = (path: Path, template: unknown, known = usual) => checkPlaceholders(lookups, path, template, known);
-  for (const member of ['run', 'client', 'worker', 'setup', 'recover', 'cwd', 'env'] as const)
-    check([member], spec[member]);
+  for (const member of ['run', 'client', 'worker', 'setup', 'recover', 'cwd'] as const)
+    check([member], spec.written[member]);
+  check(['env'], spec.env);
   for (const member of ['run', 'env'] as const) check([spec.kind, member], spec.server?.[member]);
   check(['database', 'setup'], spec.database?.setup);
   const inFlows = [...usual, 'key', 'order.uuid', ...keptNamesOf(spec)];

@@ -69,7 +69,7 @@ function checkServer(spec: Spec, problem: Problem): void {
   const hasActions = spec.actions.length > 0 || spec.client !== undefined;
   problem(spec.keyForm !== undefined && spec.key === undefined, ['keyForm'], 'No key is sent.', 'Add "key".');
   checkSigning(spec.server?.sign ?? {}, [kind, 'sign'], problem);
-  problem(spec.mcp?.sign !== undefined, [kind, 'sign'], 'Calls of tools are not signed.', 'Remove it.');
+  problem(spec.written.mcp?.sign !== undefined, [kind, 'sign'], 'Calls of tools are not signed.', 'Remove it.');
   problem((run === undefined) === (url === undefined), [kind], 'It needs either "run" or "url".', 'Keep one of them.');
   problem(
     url !== undefined && spec.services.length > 0,

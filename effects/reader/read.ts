@@ -39,7 +39,7 @@ export function readSpec(value: unknown, lineOf?: LineOf, { isOfHooks = false } 
     const issues = read.error.issues.flatMap(specific);
     return { ok: false, problems: issues.flatMap((issue) => problemsWithNearest(issue, value)) };
   }
-  const spec = { ...specOf(read.data), lineOf, written: read.data };
+  const spec = { ...specOf(read.data), lineOf };
   const problems: InputProblem[] = [];
   const problem: Problem = (isSo, path, reason, remedy) => {
     if (isSo) problems.push({ pointer: pointerOf(path), reason, remedy });
@@ -89,7 +89,7 @@ function problemsWithNearest(issue: z.core.$ZodIssue, file: unknown): readonly I
 }
 
 function checkSubject(spec: Spec, problem: Problem): void {
-  const kinds = SUBJECT_KINDS.filter((kind) => spec[kind] !== undefined);
+  const kinds = SUBJECT_KINDS.filter((kind) => spec.written[kind] !== undefined);
   const known = SUBJECT_KINDS.map((kind) => `"${kind}" (${PROGRAM_KINDS[kind].description})`);
   problem(
     kinds.length !== 1 && !(kinds.length === 0 && hasOnlyCommands(spec)),
@@ -142,9 +142,13 @@ function checkPayloads(spec: Spec, problem: Problem): void {
 function checkService(service: Service, spec: Spec, problem: Problem): void {
   const { name, env, host, port, command, upstream } = service;
   const at = ['services', name];
-  const isMentioned = JSON.stringify([spec[spec.kind], spec.worker, spec.setup, spec.env, spec.actions]).includes(
-    `{${name}.url}`,
-  );
+  const isMentioned = JSON.stringify([
+    spec.server,
+    spec.ownServices.filter(({ hasFaults }) => hasFaults),
+    spec.setup,
+    spec.env,
+    spec.actions,
+  ]).includes(`{${name}.url}`);
   problem(
     env === undefined && host === undefined && command === undefined && port === undefined && !isMentioned,
     at,
@@ -175,7 +179,7 @@ function checkService(service: Service, spec: Spec, problem: Problem): void {
     'Give each port one use.',
   );
   problem(upstream !== undefined && !URL.canParse(upstream), [...at, 'upstream'], 'This is no URL.', 'Correct it.');
-  const { run, upstream: named, expires } = spec.written?.services?.[name] ?? {};
+  const { run, upstream: named, expires } = spec.written.services?.[name] ?? {};
   problem(run !== undefined && named !== undefined, at, 'It has "run" and "upstream".', 'Keep one of them.');
   problem(run?.includes('{port}') === false, [...at, 'run'], 'Nothing says where it listens.', 'Write {port} in it.');
   problem(expires !== undefined && spec.clock === undefined, [...at, 'expires'], 'No time passes.', 'Add "clock".');
@@ -201,7 +205,7 @@ function checkEffect(effect: Effect, spec: Spec, problem: Problem): void {
     const ways = [route.call, route.tool, route.run, route.sql].filter((way) => way !== undefined);
     problem(ways.length !== 1, place, 'It needs exactly one of "call" and "tool".', 'Keep one; a list may have "run".');
     problem(isLocal(route) && at !== undefined, place, 'The harness counts this effect.', 'Remove "run" or "sql".');
-    const isMcp = at === undefined ? spec.mcp !== undefined : service?.mcp === true;
+    const isMcp = at === undefined ? spec.written.mcp !== undefined : service?.mcp === true;
     problem(
       ways.length === 1 && !isLocal(route) && isMcp !== (route.method === TOOL),
       place,

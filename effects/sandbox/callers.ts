@@ -1,23 +1,9 @@
 /** Which process is at the other end of a connection to the harness. Only Linux tells, by /proc. */
 import { readdirSync, readlinkSync } from 'node:fs';
+import type { Socket } from 'node:net';
 import { attempt, procFile } from '../../io/launch/tree.ts';
-import type { WorkerName } from '../history/events.ts';
 
 export const CAN_TELL_CALLERS: boolean = process.platform === 'linux';
-
-/** A call or a statement of the program that has reached the harness, and has not been let through yet. */
-export interface Arrival {
-  /** As the ids of fault points have it. */
-  readonly place: string;
-  /** As a report has it. */
-  readonly label: string;
-  readonly isWrite: boolean;
-  readonly worker: WorkerName | undefined;
-  /** Whether its caller has closed the connection. */
-  isGone(): boolean;
-  /** Its thread waits inside a write lock, which any query or other request may need. So it is held only for a prompt rival. */
-  readonly holdsLock?: true;
-}
 
 /** The columns of /proc/net/tcp. */
 const LOCAL_ADDRESS = 1;
@@ -28,8 +14,9 @@ const INODE = 9;
 /** An address has its port there, and the column of the queues the length of the one for receiving. */
 const afterColon = (column = ''): number => Number.parseInt(column.slice(column.indexOf(':') + 1), 16);
 
-/** Whether one of the processes has the TCP connection from the first port to the second. All must be in one network. */
-export function hasConnection(pids: readonly number[], fromPort: number, toPort: number): boolean {
+/** Whether one of the processes has the other end of a connection that the harness has accepted. All must be in one network. */
+export function hasConnection(pids: readonly number[], { remotePort: fromPort, localPort: toPort }: Socket): boolean {
+  if (pids.length === 0) return false;
   const openFiles = new Set(pids.flatMap(openFilesOf));
   return isAnySocketSeenBy(pids[0], (columns) => {
     const hasPorts = afterColon(columns[LOCAL_ADDRESS]) === fromPort && afterColon(columns[REMOTE_ADDRESS]) === toPort;

@@ -18,8 +18,8 @@ export interface ExchangeWatcher {
   isWatching(connection: Connection): boolean;
   /** The bytes have not been passed on, and later ones wait until this resolves. */
   sent(bytes: Buffer, connection: Connection): Promise<void>;
-  /** The bytes from the server are passed on next, unless it cuts the connection. */
-  pushed(bytes: Buffer, connection: Connection): void;
+  /** The bytes from the server are passed on when this resolves, unless it has cut the connection. */
+  pushed(bytes: Buffer, connection: Connection): Promise<void>;
 }
 
 export class Connection {
@@ -32,6 +32,7 @@ export class Connection {
   private gatheredSince = 0;
   private timer: NodeJS.Timeout | undefined;
   private queue: Promise<unknown> = Promise.resolve();
+  private inbound: Promise<unknown> = Promise.resolve();
   private backlog = 0;
   private isMuted = false;
   private isCut = false;
@@ -46,8 +47,8 @@ export class Connection {
     near.on('data', (part: Buffer) => this.gather(part)).on('drain', this.adjust);
     /** What a program has written just before it ended must still arrive. */
     near.on('end', () => this.afterAll(() => far.end())).on('close', () => this.afterAll(() => far.destroySoon()));
-    far.on('data', (part: Buffer) => this.receive(part)).on('drain', this.adjust);
-    far.on('end', () => this.isMuted || near.end()).on('error', () => near.destroy());
+    far.on('data', (part: Buffer) => this.inTurnToProgram(() => this.receive(part))).on('drain', this.adjust);
+    far.on('end', () => this.inTurnToProgram(() => this.isMuted || near.end())).on('error', () => near.destroy());
   }
 
   send(bytes: Buffer): void {
@@ -107,9 +108,13 @@ export class Connection {
     this.queue = this.queue.then(work).catch(() => this.cut());
   }
 
-  private receive(part: Buffer): void {
+  private inTurnToProgram(work: () => unknown): void {
+    this.inbound = this.inbound.then(work).catch(() => this.cut());
+  }
+
+  private async receive(part: Buffer): Promise<void> {
     this.heardAt = preciseTime();
-    if (!this.isMuted) this.watching()?.pushed(part, this);
+    if (!this.isMuted) await this.watching()?.pushed(part, this);
     if (!this.isMuted && this.near.writable) this.near.write(part);
     this.adjust();
   }

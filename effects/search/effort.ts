@@ -5,6 +5,7 @@
 import { boundLimits, type Effort } from '../../properties/results/effort.ts';
 import { msOf } from '../file/lengths.ts';
 import type { Spec } from '../file/spec.ts';
+import { hasReplicas } from '../file/spec.ts';
 
 export const effortOf = (spec: Spec): Effort => ({
   ...boundsOf(spec),
@@ -24,15 +25,15 @@ function boundsOf({ limits, clock }: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
 
 /** The checks and faults that the file asks for. */
 function switchedOn(spec: Spec): string[] {
-  const { clock, allOrNone = [], actions, database, redis, serve, workers = 1, books, always } = spec;
+  const { clock, allOrNone = [], actions, database, redis, written, books, always } = spec;
   return [
     ...(clock === undefined ? [] : ['a clock']),
     ...allOrNone.map((name) => `${name} in allOrNone`),
     ...actions.map(({ name }) => `the action ${name}`),
     ...(database === undefined ? [] : ['faults at statements']),
     ...(redis === undefined ? [] : ['faults at commands to Redis']),
-    ...(serve?.fresh === true ? ['a new process for each schedule'] : []),
-    ...(workers > 1 ? ['a second worker'] : []),
+    ...(written.serve?.fresh === true ? ['a new process for each schedule'] : []),
+    ...(hasReplicas(spec) ? ['a second worker'] : []),
     ...books.map(({ name }) => `the books of ${name}`),
     ...always.map(({ name }) => `the invariant ${name}`),
   ];

@@ -7,7 +7,7 @@
  */
 import { pooled } from '../../harness/search/pooled.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
-import { type Action, formOf, type Spec } from '../file/spec.ts';
+import { type Action, formOf, hasWorker, type Spec } from '../file/spec.ts';
 import { type Gap, type Gaps, gapBefore } from '../history/gaps.ts';
 import { isProviderWrite, parsePoint } from '../history/points.ts';
 import type { Part } from './job.ts';
@@ -97,7 +97,7 @@ export async function withLaterGaps(
   jobs: number,
   play: Play,
 ): Promise<Run> {
-  if (spec.worker === undefined && !root.hasBackground) return root;
+  if (!hasWorker(spec) && !root.hasBackground) return root;
   const steps = spec.actions.flatMap((action, index) =>
     stepsOf(action, runs[index] ?? root).map((step) => ({ action, step })),
   );

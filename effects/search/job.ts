@@ -97,6 +97,7 @@ export class Job implements Activity {
     this.options.followers()?.clock.reset();
     const followers = part.isRealTime === true ? undefined : this.options.followers();
     this.deployment = new Deployment(
+      spec.ownServices,
       site,
       newDatabase(),
       spec.redis && new Redis(followers?.clock.environment),
@@ -153,7 +154,7 @@ export class Job implements Activity {
       const hasVerdict = context.watchdog.problem === undefined;
       const hasPreparedTransaction = hasVerdict && (await context.database?.hasPrepared()) === true;
       const history = context.history(recording, hasPreparedTransaction);
-      this.hasSucceeded = recording.isDone === true && context.incarnation === 1;
+      this.hasSucceeded = recording.isDone === true && context.supervisor.restarts === 0;
       keepsDeployment = isKeeping && !context.signal.aborted && hasVerdict;
       if (isSearchEnded()) return undefined;
 

@@ -1,6 +1,6 @@
 /** What a report says about the ports and sockets under `allow`. A pass must name whatever got no faults there. */
 import type { Node } from '../../harness/search/tree.ts';
-import { MAX_EXCHANGES } from '../drivers/port-faults.ts';
+import { MAX_EXCHANGES } from '../drivers/port-messages.ts';
 import type { Spec } from '../file/spec.ts';
 import { exchangeAt, parsePoint } from '../history/points.ts';
 import type { Run } from './run.ts';

@@ -19,13 +19,23 @@ const INITIAL_CREDIT = 4;
 
 /** Whether the file allows one process to serve many schedules. */
 export function isReused(spec: Spec): boolean {
-  const { version, serve, env, cwd, setup, worker, database, given, actions, always } = spec;
+  const {
+    version,
+    written: { serve },
+    ownServices,
+    env,
+    cwd,
+    setup,
+    database,
+    given,
+    actions,
+    always,
+  } = spec;
   const startsReusableServer = version > 1 && serve?.run !== undefined && serve.fresh !== true;
-  const startsProvider = spec.services.some(({ run }) => run !== undefined);
-  if (!startsReusableServer || startsProvider) return false;
+  if (!startsReusableServer || ownServices.some(({ hasFaults }) => !hasFaults)) return false;
 
   const placeholdersOf = (fields: unknown) => placeholdersIn(JSON.stringify(fields));
-  const isStartedForOneSchedule = placeholdersOf([serve.run, serve.env, env, cwd, setup, worker]).some(
+  const isStartedForOneSchedule = placeholdersOf([ownServices, env, cwd, setup]).some(
     (name) => name === 'order' || name === 'schedule',
   );
   /** Invariants and `atMost` depend on what earlier customers have left, such as the stock. So each schedule needs its own. */

@@ -6,7 +6,7 @@ import { jobsOf } from '../clock/jobs.ts';
 import { MEETINGS } from '../drivers/concurrent-requests.ts';
 import { lengthText, msOf } from '../file/lengths.ts';
 import { longestHoldOf, retryWindowOf } from '../file/lifetimes.ts';
-import { formOf, routeOf, routeText, type Spec } from '../file/spec.ts';
+import { formOf, hasReplicas, hasWorker, routeOf, routeText, type Spec } from '../file/spec.ts';
 import { PROGRAM_KINDS } from '../reader/program-kinds.ts';
 import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { effortOf } from './effort.ts';
@@ -58,10 +58,9 @@ export const BETWEEN_WRITES: readonly string[] = [false, true].flatMap((hasRedis
 
 /** The lines under "Not seen". Those that matter most come first, since a report shows only a few. */
 function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): string[] {
-  const { clock, worker, server, database, redis, actions, services, effects } = spec;
+  const { clock, server, database, redis, actions, services, effects } = spec;
   const hasClock = clock !== undefined;
-  const hasWorker = worker !== undefined;
-  const hasJobs = hasWorker || jobsOf(spec).length > 0;
+  const hasJobs = hasWorker(spec) || jobsOf(spec).length > 0;
   const hasStatements = database !== undefined || redis !== undefined;
   const mocked = services.filter(({ upstream }) => upstream === undefined).map(({ name }) => name);
   const excluded = [...new Set([...(spec.without ?? []), ...effects.flatMap(({ without = [] }) => without)])];
@@ -76,9 +75,9 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
   };
   /** Jobs depend on time, so with them the lack of a clock comes first. Without them it comes further down. */
   addIf(!hasClock && hasJobs, TIMELESS);
-  addIf(hasWorker && CAN_TELL_CALLERS, NO_JOB);
-  addIf(hasWorker && (spec.workers ?? 1) < 2 && CAN_TELL_CALLERS, ONE_CONSUMER);
-  addIf(hasWorker && !CAN_TELL_CALLERS, 'races with the worker: only Linux tells which calls are its own');
+  addIf(hasWorker(spec) && CAN_TELL_CALLERS, NO_JOB);
+  addIf(hasWorker(spec) && !hasReplicas(spec) && CAN_TELL_CALLERS, ONE_CONSUMER);
+  addIf(hasWorker(spec) && !CAN_TELL_CALLERS, 'races with the worker: only Linux tells which calls are its own');
   addIf(!isContained, 'what else the program reached: it was not contained');
   addIf((spec.guessed ?? []).length > 0, 'whether the lines of the file under "guessed" are true');
   addIf(spec.client !== undefined, clientText(spec));
@@ -97,7 +96,7 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
   addIf(hasStatements && formOf(spec) === 'script', 'races between two statements: rivals need "actions"');
   addIf(!hasClock && !hasJobs, TIMELESS);
   addIf(
-    hasWorker && redis !== undefined,
+    hasWorker(spec) && redis !== undefined,
     "a kill between the worker's blocking pop and its next write to Redis, or the loss of that write: many queues lose the job there",
   );
   addIf(

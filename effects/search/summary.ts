@@ -11,10 +11,11 @@ import { withClockStepsJoined, withoutQueries } from '../advice/shown-events.ts'
 import { check, type Violation } from '../check/check.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
 import type { Recording } from '../drivers/driver.ts';
-import { isNeedlessSize } from '../drivers/port-faults.ts';
+import { isNeedlessSize } from '../drivers/port-messages.ts';
 import { usualAnswersIn } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { horizonOf } from '../file/horizon.ts';
+import { hasWorker } from '../file/spec.ts';
 import { type CallEvent, callsIn, changesIn } from '../history/events.ts';
 import { type History, hasSucceeded, inOrderOfBeginning } from '../history/history.ts';
 import { jobTimesIn } from '../history/job-times.ts';
@@ -85,8 +86,8 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
       (context.isProblemLate || (isFaultless && unknownTimerReads.length > 0)) && { isProblemLate: true }),
     ...(context.isGapTooLong && { isGapTooLong: true }),
     horizonMs: scheduler.isVirtual ? horizonOf(spec) : spec.limits.repairMs,
-    ...(spec.worker !== undefined && workerFactsOf(context, history)),
-    ...(context.provider.outlastedOutages.size > 0 && { hasOutlastedOutage: true }),
+    ...(hasWorker(spec) && workerFactsOf(context, history)),
+    ...(context.path.outlasted.size > 0 && { hasOutlastedOutage: true }),
     ...(scheduler.isVirtual && {
       time: { jumpMs: time?.jumpMs, turnMs: time?.turnMs, hasSkipped: maySkipMatter(context, violations) },
     }),
@@ -195,7 +196,7 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
       ? ['writes after the last answer got no faults: they get them only beside a "worker" or a change at a provider']
       : []),
     ...[...provider.lapsed].map((effect) => `a hold of ${effect} ended only because it expired at its provider`),
-    ...[...provider.outlastedOutages].map(
+    ...[...context.path.outlasted].map(
       (call) =>
         `the program retried ${call} until the outage ended at ${limits}, so it never gave up, and that path is untested`,
     ),

@@ -247,6 +247,10 @@ const STATEMENT_FAULTS = {
   'serialization-failure': { effect: 'never', reply: 'true', text: 'its transaction failed with a conflict' },
 } as const satisfies Readonly<Record<string, CallFault>>;
 
+export type MessageFault = CallFaultName | keyof typeof STATEMENT_FAULTS;
+/** All that can happen to a message of the program, in any protocol. */
+export const MESSAGE_FAULTS: Readonly<Record<MessageFault, CallFault>> = { ...CALL_FAULTS, ...STATEMENT_FAULTS };
+
 /** After the payment on a provider's page. */
 const BUYER_FAULTS = {
   'never-returns': { text: 'the buyer has paid, and never comes back to the shop' },

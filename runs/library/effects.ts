@@ -171,10 +171,9 @@ function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unkn
 }
 
 const commandsOf = ({
-  run,
+  written: { run, worker },
   server,
   client,
-  worker,
   setup,
   recover,
   effects,

@@ -10,6 +10,7 @@ const LAYERS = [
   'advice',
   'sandbox',
   'clock',
+  'messages',
   'provider',
   'database',
   'reader',

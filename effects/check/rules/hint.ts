@@ -7,7 +7,7 @@ import { breaks } from '../monitors.ts';
 import type { Rule } from '../rule.ts';
 
 /** Without a key, only the hint makes a client repeat a call. */
-const reliesOnHints = ({ mcp, key }: Spec): boolean => mcp !== undefined && key === undefined;
+const reliesOnHints = ({ kind, key }: Spec): boolean => kind === 'mcp' && key === undefined;
 
 function isRepeatedOnHint({ isHinted, name, verb, order }: Operation, { events }: History): boolean {
   const tries = requestsFor(order, events).filter((request) => request.effect === name && request.verb === verb);

@@ -1,15 +1,15 @@
 /** What the statements of a history say: where a job was taken and acknowledged, and whether a statement has written. */
 import { expect, test } from 'vitest';
-import { type CallEvent, type Event, PROGRAM, WORKER } from '../../../effects/history/events.ts';
+import { type CallEvent, type Event, PROGRAM } from '../../../effects/history/events.ts';
 import { deliveriesIn } from '../../../effects/history/jobs.ts';
 import { hasWritten } from '../../../effects/history/statements.ts';
 
 const call = (label: string, more: Partial<CallEvent> = {}): CallEvent => ({
   type: 'call',
-  from: PROGRAM,
+  from: 'worker',
   to: 'bank',
   label,
-  worker: WORKER,
+  isOfWorker: true,
   effect: null,
   verb: null,
   subject: '',
@@ -28,12 +28,18 @@ function command(label: string, more: Partial<CallEvent> = {}): CallEvent {
   return call(label, { to: 'redis', isStatement: true, access, ...more });
 }
 
-const QUEUED = command('LPUSH jobs', { worker: undefined });
+const QUEUED = command('LPUSH jobs', { from: PROGRAM, isOfWorker: false });
 const POPPED = command('BRPOP jobs', { isRoutine: true, reply: 'a value' });
 const CHARGE = call('POST /charges');
 const SERVER_KILLED: Event = { type: 'note', kind: 'crash', party: PROGRAM, text: 'is killed' };
-const WORKER_KILLED: Event = { ...SERVER_KILLED, party: WORKER };
-const WORKER_RESTARTED: Event = { type: 'note', kind: 'restart', party: WORKER, text: 'is started again' };
+const WORKER_KILLED: Event = { ...SERVER_KILLED, party: 'worker', isOfWorker: true };
+const WORKER_RESTARTED: Event = {
+  type: 'note',
+  kind: 'restart',
+  party: 'worker',
+  isOfWorker: true,
+  text: 'is started again',
+};
 
 test.each([
   ['a pop alone', [CHARGE], 'BRPOP jobs'],

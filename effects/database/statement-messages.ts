@@ -1,14 +1,16 @@
-/** One statement on its way through the harness: it is recorded, may be held for a race or a delay, and gets the fault that is due. */
+/** Makes a message of a statement: says whether it is a fault point, which faults it can get, and how they look on its wire. */
 import type { Socket } from 'node:net';
 import { preciseTime } from '../../io/clock.ts';
 import { WAITS } from '../clock/time.ts';
 import type { STORES } from '../file/flow-schema.ts';
-import { allowed, routeOf } from '../file/spec.ts';
-import { type CallEvent, PROGRAM, type StatementResponse } from '../history/events.ts';
+import { routeOf } from '../file/spec.ts';
+import type { CallEvent, StatementResponse } from '../history/events.ts';
 import { removesItem } from '../history/jobs.ts';
 import { parsePoint } from '../history/points.ts';
 import { hasChangedRows } from '../history/statements.ts';
 import { countedEffectsOf, wordsOfQuery } from '../history/writers.ts';
+import type { Arrival, Message, Transport } from '../messages/message.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import type { Statement } from './engine.ts';
 import type { Host, Named } from './host.ts';
 import { faultsAt, isDurable, type StatementFault } from './statements.ts';
@@ -24,35 +26,6 @@ export interface Passing {
   hangUp(): void;
 }
 
-/** A statement's event before it is known what becomes of it. */
-export function statementEvent(
-  { host, member, near }: Pick<Passing, 'host' | 'member' | 'near'>,
-  { label, kind, tables, branch }: Pick<Named, 'label' | 'kind' | 'tables' | 'branch'>,
-  isInTransaction: boolean,
-): CallEvent {
-  return {
-    type: 'call',
-    from: PROGRAM,
-    to: member,
-    label,
-    isStatement: true,
-    access: { kind, tables, connection: near.remotePort, isInTransaction, ...(branch && { branch }) },
-    worker: host.workers.ownerOf(near),
-    incarnation: host.incarnation,
-    phase: host.phase,
-    sentAt: preciseTime(),
-    fault: null,
-    outcome: 'ok',
-    reply: '',
-    effect: null,
-    verb: null,
-    subject: '',
-    key: null,
-    changes: [],
-    isReplay: false,
-  };
-}
-
 /** Returns its event, unless it is not recorded. */
 export async function passStatement(
   passing: Passing,
@@ -62,13 +35,23 @@ export async function passStatement(
   const isIgnored = host.spec[member]?.ignore?.some((part) => statement.text.includes(part)) === true;
   if (host.isTrying && isIgnored) host.lookups.find([member]);
   const isRecorded = host.isTrying || host.phase !== undefined || host.isRecordingStatements;
-  const mayBeRoutine = host.polls.isLearningRoutine && host.workers.ownerOf(near) !== undefined;
+  const mayBeRoutine = host.polls.isLearningRoutine && host.deployment.callerOf(near).isWorker;
   if (isIgnored || !(isRecorded || mayBeRoutine)) return void (await statement.send(true));
 
-  const asSent = { incarnation: host.incarnation, phase: host.phase, sentAt: preciseTime() };
+  const caller = host.deployment.callerOf(near);
+  const asSent = host.path.eventOf({ caller, callee: member, label: '' });
   const named = await host.scheduler.holding(() => nameIt(host));
-  const event = { ...statementEvent(passing, named, statement.isInTransaction), ...asSent };
-  if (isRecorded) await recordAndSend(passing, named, event);
+  const { label, kind, tables, branch } = named;
+  const access = {
+    kind,
+    tables,
+    connection: near.remotePort,
+    isInTransaction: statement.isInTransaction,
+    ...(branch && { branch }),
+  };
+  let event: CallEvent = { ...asSent, label, isStatement: true, access, outcome: 'ok' };
+  if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
+  if (isRecorded) event = (await host.path.pass(messageOf(passing, named, caller, event))) ?? event;
   else noteResponse(event, await statement.send(true));
   /** A worker may find its first job in the rows of the setup, and that work is no routine. */
   if (mayBeRoutine && !hasChangedRows(event)) {
@@ -79,53 +62,64 @@ export async function passStatement(
   return isRecorded ? event : undefined;
 }
 
-async function recordAndSend(passing: Passing, named: Named, event: CallEvent): Promise<void> {
-  const { host, member, statement, near, hangUp } = passing;
+function messageOf(passing: Passing, named: Named, caller: Instance, facts: CallEvent): Message {
+  const { host, member, statement, near } = passing;
   const { call: place, label, kind, commit } = named;
-  const { worker, incarnation } = event;
-  const isGone = () => !near.readable;
-  const isWatched = host.isTrying || event.phase !== undefined;
-  if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
-  const isRoutine = worker !== undefined && isWorkerRoutine(host, named);
+  const arrival: Arrival = { caller, place, label, isWrite: kind !== 'read', isGone: () => !near.readable };
+  const isRoutine = caller.isWorker && isWorkerRoutine(host, named);
   /** A stored failure may name a statement that the search leaves out, such as `XA START`. */
   const isLeftOut = kind === 'upkeep' && !host.schedule.some(({ at }) => parsePoint(at).place === place);
   const isPoint = !isCommitOfPoll(host, named) && !isRoutine && !isLeftOut;
-
-  if (isPoint) await host.meet({ place, label, isWrite: kind !== 'read', worker, isGone });
+  const isWatched = host.isTrying || facts.phase !== undefined;
   const waits = isDurable(kind, statement.isInTransaction) ? WAITS : (['a slow request'] as const);
-  const wait = isPoint && isWatched ? host.time?.at(place, waits) : undefined;
-  if (wait === 'a slow request') await host.time?.hold(label, isGone);
-
-  const faults = faultsFor(passing, named, worker !== undefined);
-  const fault = (isPoint && !near.destroyed ? host.faultAt(place, faults) : undefined) ?? null;
-  const exposure = isPoint ? host.exposureAt(place, faults) : { point: undefined, isExcluded: faults.length === 0 };
-  host.record(
-    Object.assign(event, { fault, exposure, outcome: fault === null ? 'ok' : 'unknown' }, isRoutine && { isRoutine }),
-  );
-  if (fault === null) noticeRepeat(host, named);
-  else host.disturbed(0);
-  if (fault === 'serialization-failure') return void (await statement.conflict?.(kind === 'commit'));
-  if (fault === 'error-before') {
-    event.endedAt = preciseTime();
-    return void (await statement.fail());
-  }
-
-  if (fault !== 'kill-before' && fault !== 'request-lost') {
-    const mayMeetBeforeCommit = commit !== undefined && fault === null && !statement.isInTransaction && !isRoutine;
+  const open = (event: CallEvent) => {
+    if (event.fault === null) noticeRepeat(host, named);
+    const mayMeetBeforeCommit =
+      commit !== undefined && event.fault === null && !statement.isInTransaction && !isRoutine;
     const beforeCommit = mayMeetBeforeCommit
-      ? () => host.meet({ place: commit.call, label: commit.label, isWrite: true, worker, isGone })
+      ? () => host.meet({ ...arrival, place: commit.call, label: commit.label, isWrite: true })
       : undefined;
-    if (wait === 'a slow reply') near.cork();
-    const response = await statement.send(fault === null && wait !== 'downtime', beforeCommit);
-    event.doneAt = preciseTime();
-    noteResponse(event, response);
-    if (wait === 'a slow reply') await host.time?.hold(`the reply to ${label}`, isGone).finally(() => near.uncork());
-  }
-  event.endedAt = preciseTime();
-  if (wait === 'downtime') await host.time?.crash(hangUp, worker);
-  const isKill = fault === 'kill-after' || fault === 'kill-before';
-  if (isKill && host.incarnation === incarnation) await host.killCaller(worker);
-  if (fault !== null) hangUp();
+    return transportOf(passing, event, beforeCommit);
+  };
+  return {
+    ...arrival,
+    callee: member,
+    mayBeHeld: isPoint,
+    ...(isPoint && isWatched && { waits }),
+    admit: () => ({
+      faults: faultsFor(passing, named, caller.isWorker),
+      isSpared: !isPoint || near.destroyed,
+      facts: { ...facts, ...(isRoutine && { isRoutine }) },
+      open,
+    }),
+  };
+}
+
+function transportOf(
+  { statement, near, hangUp }: Passing,
+  event: CallEvent,
+  beforeCommit?: () => Promise<void>,
+): Transport {
+  let isReplyHeld = false;
+  if (event.fault !== null) event.endedAt = preciseTime();
+  return {
+    async carryOut(_, reply) {
+      isReplyHeld = reply === 'held';
+      if (isReplyHeld) near.cork();
+      noteResponse(event, await statement.send(reply !== 'lost', beforeCommit));
+      event.doneAt = preciseTime();
+      event.endedAt = event.doneAt;
+    },
+    async answer(what) {
+      if (event.fault === 'serialization-failure') await statement.conflict?.(event.access?.kind === 'commit');
+      else if (what === 'none') hangUp();
+      else if (what !== 'true') await statement.fail();
+      else if (isReplyHeld) {
+        event.endedAt = preciseTime();
+        near.uncork();
+      }
+    },
+  };
 }
 
 function noteResponse(event: CallEvent, response: StatementResponse): void {
@@ -173,7 +167,7 @@ function faultsFor(passing: Passing, named: Named, isOfWorker: boolean): readonl
   /** Many queues lose a job whose receipt they cannot note, and no code of the user can prevent that. A report names this limit. */
   if (isBookkeeping && named.followsPop === true && !removesItem(named))
     for (const fault of ['request-lost', 'error-before'] as const) faults.delete(fault);
-  return allowed([...faults], host.spec);
+  return [...faults];
 }
 
 /** Whether the command writes a key that a book or a list reads. */

@@ -1,0 +1,134 @@
+import type { MessageFault } from '../../harness/search/faults.ts';
+import type { Point } from '../../harness/search/tree.ts';
+import { preciseTime } from '../../io/clock.ts';
+import type { Host } from '../database/host.ts';
+import type { CallEvent } from '../history/events.ts';
+import { type ExchangeKind, exchangeAt, parsePoint, placeOfExchange } from '../history/points.ts';
+import type { Transport } from '../messages/message.ts';
+import type { Connection, ExchangeWatcher } from '../sandbox/exchanges.ts';
+import type { RunParts } from './run-parts.ts';
+
+/** A port needs of a run what a store does, and the random part of the order's id. */
+type Run = Host & Pick<RunParts, 'deployment'> & { readonly nonce: string };
+
+/** In one run, only the first so many exchanges of each kind at a port get faults. A program may poll by the order's id. */
+export const MAX_EXCHANGES = 12;
+
+const FAULTS: Readonly<Record<ExchangeKind, readonly MessageFault[]>> = {
+  order: ['kill-after', 'reply-lost', 'request-lost'],
+  shared: ['kill-after', 'reply-lost', 'request-lost'],
+  push: ['reply-lost'],
+  sequel: ['reply-lost', 'request-lost'],
+  size: ['kill-after', 'reply-lost', 'request-lost'],
+};
+
+function labelOf(kind: ExchangeKind, port: number, size: number): string {
+  if (kind === 'push') return `the order's id from port ${port}`;
+  const what = {
+    order: "the order's id",
+    shared: "the schedule's id",
+    sequel: 'its next message',
+    size: `${size} bytes`,
+  };
+  return `${what[kind]} to port ${port}`;
+}
+
+/** Whether the point is named by a size, although the order's id is seen at its port. It then needs no faults. */
+export function isNeedlessSize({ id }: Point, points: readonly Point[]): boolean {
+  const exchangeOf = (point: string) => exchangeAt(parsePoint(point).place);
+  const own = exchangeOf(id);
+  if (own?.kind !== 'size') return false;
+  return points.map((point) => exchangeOf(point.id)).some((each) => each?.port === own.port && each.kind === 'order');
+}
+
+export class PortMessages implements ExchangeWatcher {
+  private readonly context: Run;
+  /** The connections on which the order's id was the last thing of note. */
+  private readonly awaitingSequel = new WeakSet<Connection>();
+  /** By port and kind. */
+  private readonly counts = new Map<string, number>();
+
+  constructor(context: Run) {
+    this.context = context;
+  }
+
+  isWatching({ port }: Connection): boolean {
+    const { spec, isTrying } = this.context;
+    return isTrying && !spec.exemptPorts.includes(port);
+  }
+
+  async sent(bytes: Buffer, connection: Connection): Promise<void> {
+    const kind = this.kindOf(bytes, connection);
+    if (kind === 'size') this.context.polls.noticeCall(placeOfExchange(connection.port, kind, bytes.length));
+    if (this.takeTurn(connection, kind)) await this.pass(kind, bytes, connection);
+    else connection.send(bytes);
+  }
+
+  async pushed(bytes: Buffer, connection: Connection): Promise<void> {
+    if (this.hasOrder(bytes, connection) && this.takeTurn(connection, 'push'))
+      await this.pass('push', bytes, connection);
+  }
+
+  private async pass(kind: ExchangeKind, bytes: Buffer, connection: Connection): Promise<void> {
+    const { path, deployment } = this.context;
+    const { near, port } = connection;
+    const open = (event: CallEvent): Transport => ({
+      async carryOut(_, reply) {
+        if (kind !== 'push') await (reply === 'lost' ? connection.sendUnheard(bytes) : connection.send(bytes));
+        event.doneAt = preciseTime();
+      },
+      answer(what) {
+        event.endedAt = event.doneAt ?? preciseTime();
+        if (what === 'none') connection.cut();
+      },
+    });
+    await path.pass({
+      caller: deployment.callerOf(near),
+      callee: `port ${port}`,
+      place: placeOfExchange(port, kind, bytes.length),
+      label: labelOf(kind, port, bytes.length),
+      isWrite: true,
+      isGone: () => !near.readable,
+      mayBeHeld: kind !== 'push',
+      admit: () => ({ faults: FAULTS[kind], facts: { exchange: kind, outcome: 'ok' }, open }),
+    });
+  }
+
+  private kindOf(bytes: Buffer, connection: Connection): ExchangeKind {
+    const isSequel = this.awaitingSequel.delete(connection);
+    if (this.hasOrder(bytes, connection)) return 'order';
+    if (this.context.phase === undefined && bytes.includes(this.context.nonce)) return 'shared';
+    return isSequel ? 'sequel' : 'size';
+  }
+
+  /** The orders of a server are `{schedule}` with a letter. A provider's id has the nonce too, and counts as its order's. */
+  private hasOrder(bytes: Buffer, connection: Connection): boolean {
+    const { nonce, spec } = this.context;
+    const ownId = spec.server === undefined ? nonce : `${nonce}[a-z]|_${nonce}`;
+    const hasId = new RegExp(`${ownId}|${nonce.toUpperCase()}`).test(bytes.toString('latin1'));
+    if (hasId) this.awaitingSequel.add(connection);
+    return hasId;
+  }
+
+  /** Counts the exchange, and says whether it becomes a fault point. To find its sender is slow, so that is asked last. */
+  private takeTurn(connection: Connection, kind: ExchangeKind): boolean {
+    const { lookups, spec, deployment } = this.context;
+    const { port } = connection;
+    if (kind === 'size' && !this.needsSizes(port)) return false;
+    const count = (this.counts.get(`${port} ${kind}`) ?? 0) + 1;
+    if (count > MAX_EXCHANGES || deployment.isOfBystander(connection.near)) return false;
+    this.counts.set(`${port} ${kind}`, count);
+    lookups.find(['allow', spec.allow?.indexOf(port) ?? 0]);
+    return true;
+  }
+
+  /** The run without faults does not know yet whether the id will be seen. */
+  private needsSizes(port: number): boolean {
+    const { root } = this.context;
+    if (root === undefined) return !this.counts.has(`${port} order`);
+    return root.points.some(({ id, faults }) => {
+      const exchange = exchangeAt(parsePoint(id).place);
+      return exchange?.port === port && exchange.kind === 'size' && faults.length > 0;
+    });
+  }
+}
