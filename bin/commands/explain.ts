@@ -1,4 +1,4 @@
-/** `finality explain ID`: what a clause, ambiguity, mutation, control or property says, and what here stands for it. */
+/** `finality explain ID`: what a clause, assumption, ambiguity, mutation, control or property says, and what here stands for it. */
 import { Command } from 'commander';
 import type { Role } from '../../harness/role.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
@@ -15,10 +15,12 @@ import {
   mutationRow,
 } from '../../model/registry/index.ts';
 import { SAGA_MUTATIONS } from '../../model/saga/mutations.ts';
+import { ASSUMPTIONS } from '../../properties/assumptions.ts';
 import { coverageOf } from '../../properties/clause-coverage.ts';
 import { breachName, needsWitness, runBreach, whyUnnoticed, witnessesOf } from '../../properties/clause-witnesses.ts';
 import { LINT_RULES } from '../../properties/lint/index.ts';
 import { WORKFLOW_RULES } from '../../properties/lint/workflow/index.ts';
+import type { AssumptionId } from '../../properties/property.ts';
 import { ALL_PROPERTIES, isPropertyId, property } from '../../properties/registry.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { ROLE_RULES } from '../../runs/role-rules.ts';
@@ -33,11 +35,11 @@ interface Explanation {
 
 export function explainCommand(): Command {
   return new Command('explain')
-    .argument('<id>', 'id of a clause, ambiguity, mutation, control or property')
+    .argument('<id>', 'id of a clause, assumption, ambiguity, mutation, control or property')
     .option('--json', 'print as JSON')
     .addHelpText(
       'after',
-      '\nExit codes: 0 printed; 64 usage.\n\nExamples:\n  finality explain CEF-TIM-06\n  finality explain M-20\n  finality explain NoSplit\n',
+      '\nExit codes: 0 printed; 64 usage.\n\nExamples:\n  finality explain CEF-TIM-06\n  finality explain M-20\n  finality explain NoSplit\n  finality explain A7\n',
     )
     .action((id: string, options: { readonly json?: boolean }) => {
       /** `test effects` names a check by its rule and its effect: SAGA-DOUBLE.charge. */
@@ -58,6 +60,30 @@ export function explainCommand(): Command {
 
 const labelled = (label: string, items: readonly string[]): readonly string[] =>
   items.length === 0 ? [] : ['', label, ...items.map((item) => `  ${item}`)];
+
+const PARAPHRASE = 'This is a paraphrase, and not the wording of the source.';
+
+function levelNote({ level }: Clause): readonly string[] {
+  if (level === 'DEF') return ['DEF marks a definition.'];
+  if (level === 'THM') return ['THM marks an assumption, an invariant, a theorem or a bound.'];
+  return level.endsWith('*') ? ['The star means that the source states this without a keyword in capitals.'] : [];
+}
+
+function assumptionExplanation(id: AssumptionId): Explanation {
+  const { statement, clause: source, droppedBy } = ASSUMPTIONS[id];
+  const needing = ALL_PROPERTIES.filter(({ assumptions }) => assumptions.includes(id));
+  const run = `finality verify --children 2 ${droppedBy}`;
+  const lines = [
+    `${id} (assumption): ${statement}`,
+    source === null ? 'This assumption is ours: the Internet-Draft does not list it.' : `${PARAPHRASE} See ${source}.`,
+    ...labelled(
+      'assumed by',
+      needing.map((each) => `${each.id}: ${each.rule}`),
+    ),
+    ...labelled('check the model without it', [run]),
+  ];
+  return { id, lines, data: { statement, clause: source, assumedBy: needing.map((each) => each.id), run } };
+}
 
 function sourceOfRule(id: string): string {
   if (id.startsWith('EFFECT-')) return 'finality test effects';
@@ -84,14 +110,20 @@ export function explain(text: string): Explanation | undefined {
     ];
     const lines = [
       `${text}: ${rule}`,
+      'This is the rule that we check, in our words.',
       `clauses: ${clauses.join(', ')}`,
-      `assumes: ${assumptions.join(', ') || 'nothing'}`,
       `exercised when ${exercisedWhen}`,
       `observes: ${observes.join(', ')}`,
+      ...labelled(
+        'assumes',
+        assumptions.map((each) => `${each}: ${ASSUMPTIONS[each].statement}`),
+      ),
       ...labelled('catches', kills),
     ];
     return { id: text, lines, data: { rule, clauses, assumptions, exercisedWhen, observes } };
   }
+  const assumed = (Object.keys(ASSUMPTIONS) as AssumptionId[]).find((each) => each.toUpperCase() === id);
+  if (assumed !== undefined) return assumptionExplanation(assumed);
   const row = clause(id);
   if (row !== undefined) return clauseExplanation(row);
   const tension = ambiguity(id);
@@ -102,10 +134,9 @@ export function explain(text: string): Explanation | undefined {
     });
     const lines = [
       `${id}: ${tension.tension}`,
-      `options: ${tension.options}`,
-      `safest: ${tension.safestReading}`,
-      `recommendation: ${tension.recommendation}`,
-      `clauses: ${tension.clausesText}`,
+      PARAPHRASE,
+      ...labelled('our reading', [tension.recommendation]),
+      ...labelled('clauses', [tension.clauses.join(', ')]),
       ...labelled('switches', switches),
     ];
     return { id, lines, data: tension };
@@ -116,7 +147,7 @@ export function explain(text: string): Explanation | undefined {
       `${id}: ${mutated.mutation}`,
       `breaks: ${mutated.breaksText}`,
       `caught by: ${mutated.caughtBy}`,
-      `shortest schedule: ${mutated.schedule}`,
+      `sketch of a run: ${mutated.schedule}`,
       runWith(id),
     ];
     return { id, lines, data: mutated };
@@ -160,7 +191,9 @@ function clauseExplanation(row: Clause): Explanation {
     obliges ? witnesses.some(({ by }) => by.includes(each.id)) : names(each.clauses),
   );
   const lines = [
-    `${id} (${row.level}, ${row.role}): ${row.statement}`,
+    `${id} (${row.level}, ${row.role}): ${row.statement.replaceAll('**', '')}`,
+    PARAPHRASE,
+    ...levelNote(row),
     ...labelled(
       'noticed when it is not kept',
       witnesses.map(({ breach, by }) => `${breachName(breach)}: ${by.join(', ')} (${runBreach(breach)})`),
@@ -191,7 +224,7 @@ function clauseExplanation(row: Clause): Explanation {
     ...labelled(
       'ambiguities about it',
       AMBIGUITIES.filter((each) => names(each.clauses)).map(
-        (each) => `${each.id} ${each.tension} Recommendation: ${each.recommendation}`,
+        (each) => `${each.id}: ${each.tension} Our reading: ${each.recommendation}`,
       ),
     ),
   ];

@@ -1,5 +1,5 @@
 /**
- * Ambiguities AMB-X01 to AMB-X03: across the three documents. Clause registry, section 5.4; 3 rows.
+ * Ambiguities AMB-X01 to AMB-X03: across the three documents.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { Ambiguity } from './types.ts';
@@ -9,20 +9,21 @@ export const AMBIGUITIES_ACROSS: readonly Ambiguity[] = [
     id: 'AMB-X01',
     clauses: ['SAGA-14', 'CEF-TIM-09', 'CEF-PRE-22'],
     clausesText: 'SAGA-14, CEF-TIM-09, CEF-PRE-22',
-    tension: 'D3 lets a tentative hold expire; D1 forbids it for a prepared child.',
+    tension: 'The article on sagas lets a tentative hold expire. The Internet-Draft forbids that for a prepared child.',
     options: '-',
-    safestReading: 'D1 wins inside a strict composite',
-    recommendation: 'A tentative step with provider expiry is mitigation-only as a child (AMB-25)',
+    safestReading: 'the Internet-Draft wins inside a strict composite',
+    recommendation: "Inside a strict composite the Internet-Draft's rule holds (AMB-25).",
     switch: 'uses `provider_autovoid`',
   },
   {
     id: 'AMB-X02',
     clauses: ['CEF-CMP-06', 'GATE-30', 'SAGA-66', 'SAGA-67', 'SAGA-68'],
     clausesText: 'CEF-CMP-06, GATE-30, SAGA-66..68',
-    tension: "Three notions of closure: C' effectuated (D1), ack received (D2), reconciled (D3).",
+    tension:
+      'The sources have three notions of closure: a compensation has taken effect, an acknowledgement has arrived, or the saga is reconciled.',
     options: '-',
     safestReading: 'three separate facts, strongest needed for business closure',
-    recommendation: 'Fields contained, obligation_discharged, reconciled; closed = all that apply',
+    recommendation: 'They are three separate facts, and a saga closes when all that apply are true.',
     switch: 'no switch',
   },
   {
@@ -30,11 +31,11 @@ export const AMBIGUITIES_ACROSS: readonly Ambiguity[] = [
     clauses: ['CEF-CMP-02', 'GATE-28', 'SAGA-33'],
     clausesText: 'CEF-CMP-02, GATE-28, SAGA-33',
     tension:
-      'D1 wants a new handle per compensation act, D2/D3 one stable key across retries. An A2A task as child cannot prepare.',
+      'The Internet-Draft wants a new handle for each compensation, and the other two sources want one key across retries. An A2A task cannot prepare.',
     options: '-',
     safestReading: "key identifies the obligation, handle identifies the attempt's authority",
     recommendation:
-      "Key per (C, i) or (task, org); several C' may share it, at most one effective. A2A children are no_prepare unless they expose prepare",
+      'The key names the obligation, and the handle authorizes one attempt. Of the attempts under a key at most one takes effect. An A2A task is a child that cannot prepare, unless it offers to.',
     switch: 'no switch',
   },
 ];

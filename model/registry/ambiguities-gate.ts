@@ -1,5 +1,5 @@
 /**
- * Ambiguities AMB-G01 to AMB-G07: the A2A compensation gate (D2). Clause registry, section 5.2; 7 rows.
+ * Ambiguities AMB-G01 to AMB-G07: the A2A compensation gate.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { Ambiguity } from './types.ts';
@@ -10,11 +10,11 @@ export const AMBIGUITIES_GATE: readonly Ambiguity[] = [
     clauses: ['GATE-16', 'GATE-37', 'GATE-39'],
     clausesText: 'GATE-16/37/39',
     tension:
-      'Recording an ack frees the hold even when the task is still working (*run*), and hold-off and release() are two different moments.',
+      "The source's code frees the budget when it records an acknowledgement, even if the task is still working.",
     options: 'free at ack; free at release() only',
     safestReading: 'free only in release(), which needs terminal status and ack',
     recommendation:
-      'Ack is stored any time but counts only if issued after the terminal status it refers to; single point of release. *Early ack: leak in 5 steps.*',
+      'An acknowledgement counts only if it was issued after the task ended, and only the release frees the budget.',
     switch: '`hold_off_at` = release, ack',
   },
   {
@@ -22,11 +22,11 @@ export const AMBIGUITIES_GATE: readonly Ambiguity[] = [
     clauses: ['GATE-05', 'GATE-35', 'GATE-36'],
     clausesText: 'GATE-05/35/36',
     tension:
-      'Ack: only task_id compared, no signer or organization; declaration: organization attribute compared, no signature, no task_id (*run*: a declaration for another task, and a foreign unsigned ack, both release).',
+      "The source's code checks no signature. It compares only the task of an acknowledgement, and only the organization of a declaration.",
     options: 'as coded; full binding',
     safestReading: "both signed by B's agent identity and bound to task id, organization, cancel correlation id, key",
     recommendation:
-      'Full binding; verify before storing; a second, different ack is refused and shown (*run*: it silently replaces the first)',
+      'Both are signed, are bound to the task, the organization, the cancel and the key, and are verified before they are stored. A second, different acknowledgement is refused and shown.',
     switch: '`evidence_binding` = full, as_coded',
   },
   {
@@ -34,11 +34,10 @@ export const AMBIGUITIES_GATE: readonly Ambiguity[] = [
     clauses: ['GATE-17', 'GATE-38', 'GATE-33'],
     clausesText: 'GATE-17/38, GATE-33',
     tension:
-      "Text speaks of `canceled` only; code's release() demands ack or declaration for completed and failed too (*run*: a completed procurement can never be released), while failed does not enter pending; terminal `rejected` raises.",
+      'The text speaks only of canceled tasks. Its code never releases a completed one without evidence, does not mark a failed one as pending, and throws on a rejected one.',
     options: 'gate canceled only; all terminal; canceled, failed, rejected',
     safestReading: 'gate canceled, failed and rejected; completed closes normally unless revocation had been requested',
-    recommendation:
-      'Obligation opens at cancelTx or at a non-success terminal state. *failed bypassing the gate: leak in 3 steps.*',
+    recommendation: 'Compensation is owed from the moment of a cancel, or when a task ends without success.',
     switch: '`gated_states` = canceled+failed+rejected, canceled, all',
   },
   {
@@ -46,11 +45,11 @@ export const AMBIGUITIES_GATE: readonly Ambiguity[] = [
     clauses: ['GATE-20', 'GATE-24', 'GATE-26', 'GATE-33', 'GATE-34'],
     clausesText: 'GATE-20/24/26, GATE-33/34',
     tension:
-      'Named states `revocation_pending_compensation` and `compensation_unconfirmed` do not exist in the code; pending flag is absent before use (*run*: AttributeError); no persistence, unreachable, write-off, archive or identity methods; terminal status can be overwritten (*run*).',
+      'The states that the text names are missing from its code. That code stores nothing, has no write-off, and lets a final status be overwritten.',
     options: '-',
     safestReading: 'explicit durable obligation automaton beside the task state',
     recommendation:
-      'NONE -> PENDING -> UNCONFIRMED -> DISCHARGED(ack, declaration) / WRITTEN_OFF; durable before any acknowledgement; terminal states immutable',
+      'The obligation is a durable state machine: pending, unconfirmed, and then discharged or written off. Its final states never change.',
     switch: '`durable` = true, false (mutation)',
   },
   {
@@ -58,11 +57,11 @@ export const AMBIGUITIES_GATE: readonly Ambiguity[] = [
     clauses: ['GATE-10', 'GATE-11', 'GATE-12', 'GATE-13', 'GATE-14', 'GATE-17', 'GATE-32'],
     clausesText: 'GATE-10..14/17/32',
     tension:
-      'Four validity conditions ("exactly when") against a two-condition conservative rule; the fixed class set fails open (*run*: shared-storage file write released at once, though it is the text\'s own example); atomic cancel_and_compensate whose reply is lost.',
+      'The text has a rule with four conditions and another with two. Its code releases at once for any class of task that it does not list.',
     options: 'four; two; closed or open set',
     safestReading: 'gate unless proven inapplicable; unknown class = effect-capable',
     recommendation:
-      'Gate unless read-only or shared coordinator; a lost reply of the atomic call falls back to the gate',
+      'The gate applies unless a task is read-only or shares a coordinator. It also applies if the reply to an atomic cancel is lost.',
     switch: '`unknown_class` = gated, ungated',
   },
   {
@@ -70,12 +69,12 @@ export const AMBIGUITIES_GATE: readonly Ambiguity[] = [
     clauses: ['GATE-05', 'GATE-21', 'GATE-30'],
     clausesText: 'GATE-05/21/30',
     tension:
-      '"Only" discharging signal is the ack, yet declaration, write-off and identity revocation are exits too. Does identity revocation free the hold?',
+      'The acknowledgement is called the only way out, but there are also declarations, write-offs and revoked identities. The text does not say whether a revocation frees the budget.',
     options: 'release; escalate',
     safestReading:
       'escalate, hold stays; only ack, declaration or write-off end the obligation, with distinct end states',
     recommendation:
-      'Identity revocation moves to UNCONFIRMED+ESCALATED and invalidates later signatures. *Freed on revocation: leak in 5 steps.*',
+      'A revoked identity escalates the obligation, keeps the budget held, and makes later signatures invalid.',
     switch: '`idrev_effect` = escalate, release',
   },
   {
@@ -83,11 +82,11 @@ export const AMBIGUITIES_GATE: readonly Ambiguity[] = [
     clauses: ['GATE-03', 'GATE-12', 'GATE-29', 'GATE-31'],
     clausesText: 'GATE-03/12/29/31',
     tension:
-      'Effects already in flight at B may commit after `canceled`, and even after the ack; several effects per task, one receipt; negative or partial compensation has no message.',
+      'A call that is in flight may take effect after the cancel, and even after the acknowledgement. There is no message for a partial or refused compensation.',
     options: '-',
     safestReading: 'B acks or declares only after quiescing its calls; receipt lists effects',
     recommendation:
-      'Receipt carries effect list and a quiesced flag; partial or refused compensation keeps PENDING and escalates. *In-flight effect after a truthful declaration: leak in 5 steps even in the correct gate.*',
+      'The organization answers only after its calls have ended, and lists the effects. A partial or refused compensation stays owed, and is escalated.',
     switch: '`b_quiesces` = true, false',
   },
 ];

@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-BND-01 to CEF-BND-05: timing bounds. Clause registry, section 2.13; 5 rows.
+ * Clauses CEF-BND-01 to CEF-BND-05: timing bounds.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

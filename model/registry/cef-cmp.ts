@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-CMP-01 to CEF-CMP-16: compensation. Clause registry, section 2.8; 16 rows.
+ * Clauses CEF-CMP-01 to CEF-CMP-16: compensation.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-COD-01 to CEF-COD-08: codes and registered names. Clause registry, section 2.11; 8 rows.
+ * Clauses CEF-COD-01 to CEF-COD-08: codes and registered names.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';
@@ -20,7 +20,7 @@ export const CEF_COD = [
     level: 'DEF',
     role: 'child sink',
     statement:
-      '**EF-040**: handle presented outside the composite it is bound to. D1 only says "EF-023 or EF-040"; the exact registry meaning is in DAS-REG.',
+      '**EF-040**: handle presented outside the composite it is bound to. The draft only says "EF-023 or EF-040"; its companion on code points has the exact meaning.',
     check: 'WC',
     events: 'childRcpt',
     lines: 'L106',

@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-COO-01 to CEF-COO-27: coordinator. Clause registry, section 2.3; 27 rows.
+ * Clauses CEF-COO-01 to CEF-COO-27: coordinator.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';
@@ -165,7 +165,7 @@ export const CEF_COO = [
     level: 'MUST',
     role: 'coordinator',
     statement:
-      '(L219, reconstructed R2) After restart with COMMIT recorded it re-drives commit to each required child not yet EFFECTUATED.',
+      'A coordinator that restarts and finds COMMIT re-drives commit to each required child that is not yet EFFECTUATED. Our copy of the draft lacks the beginning of this rule.',
     check: 'LV after restart; TM',
     events: 'restart, read, decSend',
     lines: '',
@@ -174,7 +174,7 @@ export const CEF_COO = [
     id: 'CEF-COO-19',
     level: 'MAY',
     role: 'coordinator',
-    statement: '(R2) After restart with an empty log it may write ABORT.',
+    statement: 'A coordinator that restarts and finds the log empty may write ABORT.',
     check: 'TM: only through CAS (AMB-28)',
     events: 'restart, read, casInv',
     lines: 'L219',
@@ -183,7 +183,8 @@ export const CEF_COO = [
     id: 'CEF-COO-20',
     level: 'MUST / MUST NOT',
     role: 'coordinator',
-    statement: '(R3) Finding COMMIT it re-drives and sends no abort.',
+    statement:
+      'A coordinator that finds COMMIT re-drives it, and sends no abort. Our copy of the draft lacks the beginning of this rule.',
     check: 'ST REDRIVE',
     events: 'read, casRsp, decSend',
     lines: 'L220',

@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-DIG-01 to CEF-DIG-25: composite object, digest, handles. Clause registry, section 2.1; 25 rows.
+ * Clauses CEF-DIG-01 to CEF-DIG-25: composite object, digest, handles.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

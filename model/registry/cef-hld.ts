@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-HLD-01 to CEF-HLD-08: HOLD. Clause registry, section 2.6; 8 rows.
+ * Clauses CEF-HLD-01 to CEF-HLD-08: HOLD.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

@@ -1,6 +1,5 @@
 /**
  * Clauses CEF-JOIN-01 to CEF-JOIN-14: join rules and what they let a deployment claim.
- * Clause registry, section 2.9; 14 rows.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

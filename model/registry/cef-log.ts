@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-LOG-01 to CEF-LOG-16: Composite Decision Log. Clause registry, section 2.4; 16 rows.
+ * Clauses CEF-LOG-01 to CEF-LOG-16: Composite Decision Log.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-OPS-01 to CEF-OPS-04: operator. Clause registry, section 2.7; 4 rows.
+ * Clauses CEF-OPS-01 to CEF-OPS-04: operator.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-PRE-01 to CEF-PRE-23: prepare. Clause registry, section 2.2; 23 rows.
+ * Clauses CEF-PRE-01 to CEF-PRE-23: prepare.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-PRF-01 to CEF-PRF-17: profiles and claims. Clause registry, section 2.10; 17 rows.
+ * Clauses CEF-PRF-01 to CEF-PRF-17: profiles and claims.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

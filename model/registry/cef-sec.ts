@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-SEC-01 to CEF-SEC-13: security and privacy considerations. Clause registry, section 2.14; 13 rows.
+ * Clauses CEF-SEC-01 to CEF-SEC-13: security and privacy considerations.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

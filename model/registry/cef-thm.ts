@@ -1,6 +1,5 @@
 /**
  * Clauses CEF-THM-01 to 20, A1 to A6, I1 to I4, T1 and T2: derived predicates, assumptions, invariants, theorems.
- * Clause registry, section 2.12; 32 rows.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

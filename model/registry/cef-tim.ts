@@ -1,5 +1,5 @@
 /**
- * Clauses CEF-TIM-01 to CEF-TIM-15: child reservation timer. Clause registry, section 2.5; 15 rows.
+ * Clauses CEF-TIM-01 to CEF-TIM-15: child reservation timer.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

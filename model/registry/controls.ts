@@ -1,6 +1,5 @@
 /**
  * Negative controls N-01 to N-14: correct schedules that must pass; flagging one is a false alarm.
- * Clause registry, section 6.8; 14 rows.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { Control } from './types.ts';

@@ -1,5 +1,5 @@
 /**
- * Clauses GATE-01 to GATE-39: the A2A compensation gate (D2). Clause registry, section 3; 39 rows.
+ * Clauses GATE-01 to GATE-39: the A2A compensation gate.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

@@ -1,5 +1,5 @@
 /**
- * The clause registry as data: every clause, ambiguity, mutation and negative control, by permanent id. Code outside
+ * What the sources say, as data: every clause, ambiguity, mutation and negative control, by permanent id. Code outside
  * this folder imports only this file. Like all of `model/`, it imports nothing from outside `model/` and reads no file
  * at run time.
  */

@@ -1,5 +1,5 @@
 /**
- * Rule mutations M-17 to M-28: child timer and HOLD (D1). Clause registry, section 6.3; 12 rows.
+ * Rule mutations M-17 to M-28: child timer and HOLD.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { MutationRow } from './types.ts';

@@ -1,5 +1,5 @@
 /**
- * Rule mutations M-51 to M-61: join rules, profile, compensation (D1). Clause registry, section 6.5; 11 rows.
+ * Rule mutations M-51 to M-61: join rules, profile, compensation.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { MutationRow } from './types.ts';

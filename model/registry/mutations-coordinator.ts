@@ -1,5 +1,5 @@
 /**
- * Rule mutations M-29 to M-50: coordinator (D1). Clause registry, section 6.4; 22 rows.
+ * Rule mutations M-29 to M-50: coordinator.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { MutationRow } from './types.ts';

@@ -1,5 +1,5 @@
 /**
- * Rule mutations M-62 to M-79: the A2A compensation gate (D2). Clause registry, section 6.6; 18 rows.
+ * Rule mutations M-62 to M-79: the A2A compensation gate.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { MutationRow } from './types.ts';

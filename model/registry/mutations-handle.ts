@@ -1,5 +1,5 @@
 /**
- * Rule mutations M-01 to M-16: object, handles, prepare (D1). Clause registry, section 6.2; 16 rows.
+ * Rule mutations M-01 to M-16: object, handles, prepare.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { MutationRow } from './types.ts';

@@ -1,5 +1,5 @@
 /**
- * Rule mutations M-80 to M-98: the agent saga journal (D3). Clause registry, section 6.7; 19 rows.
+ * Rule mutations M-80 to M-98: the agent saga journal.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { MutationRow } from './types.ts';

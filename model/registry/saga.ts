@@ -1,5 +1,5 @@
 /**
- * Clauses SAGA-01 to SAGA-82: the agent saga journal (D3). Clause registry, section 4; 82 rows.
+ * Clauses SAGA-01 to SAGA-82: the agent saga journal.
  * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
  */
 import type { ClauseRow } from './clause-row.ts';

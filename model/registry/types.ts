@@ -1,6 +1,6 @@
 /**
- * Shapes of the registry's other rows; `clause-row.ts` has that of a clause. Text is kept as the registry words it, with
- * its Markdown emphasis; only ids are interpreted. D1 is the composite execution finality draft, D2 the A2A compensation
+ * Shapes of the registry's other rows; `clause-row.ts` has that of a clause. The texts are paraphrases, with
+ * Markdown emphasis; only ids are interpreted. D1 is the composite execution finality draft, D2 the A2A compensation
  * gate, D3 the agent saga journal.
  */
 import type { ClauseId } from './clauses.ts';

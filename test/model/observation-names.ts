@@ -1,5 +1,5 @@
 /**
- * Maps the event names of the clause registry (section 1, the composite draft) to our observations, so that a reader of
+ * Maps the event names in the clauses of the composite draft to our observations, so that a reader of
  * a clause's "observable events" finds the name used in traces. Names are permanent, as in the registry.
  */
 import type { ObservationType } from '../../model/observation.ts';

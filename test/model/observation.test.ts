@@ -8,7 +8,7 @@ import { DELEGATION_OBSERVATION_NAMES, OWN_GATE_OBSERVATIONS } from './delegatio
 import { OBSERVATION_NAMES, type ObservedAs, OWN_OBSERVATIONS } from './observation-names.ts';
 import { OWN_SAGA_OBSERVATIONS, SAGA_OBSERVATION_NAMES } from './saga/observation-names.ts';
 
-/** Section 1 of the clause registry, events of the composite draft, in its order. */
+/** The events that the clauses of the composite draft name. */
 const EVENTS_OF_THE_REGISTRY =
   'issue ehIssue ehcIssue prepReq recon verify reserve prepRsp ehcChk casInv casLin casRsp read decSend decRecv tmSet ' +
   'tmFire holdIn holdOut alert post drop noPost childRcpt compRcpt crash restart logDown logUp revoke cpIssue cpVerify ' +

@@ -58,7 +58,7 @@ function checkKinds(row: Clause): readonly string[] {
   return [...new Set(row.check.match(CHECK_KIND))];
 }
 
-describe('the clause registry', () => {
+describe('model/registry', () => {
   test('has 344 clauses, 51 ambiguities, 98 rule mutations and 14 negative controls', () => {
     expect([CLAUSES.length, AMBIGUITIES.length, MUTATION_ROWS.length, CONTROLS.length]).toEqual([344, 51, 98, 14]);
   });

@@ -1,4 +1,4 @@
-/** Negative controls N-01 to N-11 of the clause registry: correct schedules; flagging one is a false alarm. */
+/** Negative controls N-01 to N-11: correct schedules; flagging one is a false alarm. */
 import {
   allPrepared,
   cannotPost,

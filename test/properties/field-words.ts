@@ -26,7 +26,7 @@ export interface FieldCase {
   readonly lines: Lines;
   /** What the table of field failures says, in our property ids (OP, BIND and PREP have none). */
   readonly table: readonly PropertyId[];
-  /** What the table leaves unsaid and the definitions of the clause registry, section 6.1, say of the same facts. */
+  /** What the table leaves unsaid and the definitions of the properties say of the same facts. */
   readonly follows?: readonly PropertyId[];
   /** Violated by the letter, and not required, because the trace itself says that an assumption was not met. */
   readonly notRequired?: readonly PropertyId[];

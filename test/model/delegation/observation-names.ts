@@ -1,4 +1,4 @@
-/** Maps the event names of the clause registry (section 1, the gate) to our observations. */
+/** Maps the event names in the gate's clauses to our observations. */
 import type { ObservationType } from '../../../model/observation.ts';
 import type { ObservedAs, Spoken } from '../observation-names.ts';
 

@@ -1,4 +1,4 @@
-/** Maps the event names of the clause registry (section 1, the saga journal) to our observations. */
+/** Maps the event names in the clauses of sagas to our observations. */
 import type { ObservationType } from '../../../model/observation.ts';
 import type { ObservedAs, Spoken } from '../observation-names.ts';
 

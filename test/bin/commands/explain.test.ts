@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { explain } from '../../../bin/commands/explain.ts';
+import { AMBIGUITIES, CLAUSES, CONTROLS, MUTATION_ROWS } from '../../../model/registry/index.ts';
+import { ALL_PROPERTIES } from '../../../properties/registry.ts';
+
+const textOf = (id: string): string => explain(id)?.lines.join('\n') ?? '';
+
+test('every assumption of a property is explained, and names that property', () => {
+  for (const { id, assumptions } of ALL_PROPERTIES)
+    for (const each of assumptions) expect(textOf(each)).toContain(`  ${id}: `);
+});
+
+test("A7 is our assumption, and A6 is the draft's", () => {
+  expect(textOf('a7')).toMatch(/^A7 \(assumption\): .*\nThis assumption is ours/);
+  expect(textOf('A6')).toContain('See CEF-THM-A6.');
+});
+
+test('a clause and an ambiguity say that they are paraphrased', () => {
+  expect([...CLAUSES, ...AMBIGUITIES].filter(({ id }) => !textOf(id).includes('is a paraphrase'))).toEqual([]);
+});
+
+test('no explanation has a working note', () => {
+  const note = /.*(\bL\d{2,}|\bR[123]\)|Report upstream|\bbfs\b|\*run\*|\d states| D[123]\b).*/;
+  const rows = [...CLAUSES, ...AMBIGUITIES, ...MUTATION_ROWS, ...CONTROLS];
+  expect(rows.flatMap(({ id }) => note.exec(textOf(id))?.[0] ?? [])).toEqual([]);
+});
