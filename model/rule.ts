@@ -16,6 +16,7 @@ interface AnyRule {
    */
   readonly readBy:
     | 'child'
+    | 'child and sweeper'
     | 'coordinator'
     | 'log'
     | 'operator'

@@ -21,6 +21,8 @@ export function formOf(observation: Observation): StepForm | undefined {
     case 'step.timed.out':
     case 'key.forgotten':
       return 'event';
+    case 'stepped':
+      return observation.step === 'timer' && TRACED_TIMER.test(observation.text) ? 'event' : undefined;
     case 'revoked':
     case 'stopped':
     case 'effect.changed':
@@ -73,6 +75,8 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
         ? 'tries to read the log'
         : `tries to write ${observation.value ?? 'a decision'}`;
     case 'log.effective':
+      if (observation.foreign === true)
+        return `records ${observation.value} for another list of children with the same id`;
       return observation.value === 'EMPTY'
         ? 'forgets its decision, and is EMPTY again'
         : `records ${observation.value}`;
@@ -163,7 +167,7 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
     case 'compensation.answered':
       return `answers compensation ${observation.attempt}: ${observation.outcome}`;
     case 'stepped':
-      return observation.text;
+      return observation.step === 'timer' ? timerWords(observation.text) : observation.text;
     default:
       return delegationWords(observation) ?? sagaWords(observation) ?? observation.type;
   }
@@ -185,6 +189,11 @@ function answerWords({ operation, outcome, value }: ObservationOf<'log.answered'
       return value === undefined ? 'reads the log' : `reads the log: ${value}`;
   }
 }
+
+/** How the trace of a system of one's own begins the step of a timer. Traces are stored, so they keep these words. */
+const TRACED_TIMER = /^times out \((.*?)\)(?=$|: | \[)/;
+
+export const timerWords = (traced: string): string => traced.replace(TRACED_TIMER, 'timer "$1" expires');
 
 const TIMERS: ReadonlyMap<string, string> = new Map([
   ['reservation', 'reservation timer expires'],

@@ -55,6 +55,8 @@ function releasedWords(observation: Observation): string | undefined {
       return observation.through === 'fresh' ? "REVERSES under C'" : undefined;
     case 'compensation.answered':
       return `answers C' ${observation.attempt} ${observation.outcome}`;
+    case 'stepped':
+      return observation.text;
     default:
       return undefined;
   }

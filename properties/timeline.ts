@@ -54,7 +54,9 @@ export function violationTimeline(
 ): Timeline {
   const shown = trace.filter(({ composite }) => composite === trace.at(-1)?.composite);
   const timeline = timelineOf(shown, { ...options, witnesses: halvesOf(property, shown) });
-  return { ...timeline, events: timeline.events.map((event, place) => inContext(event, shown, place)) };
+  const events = timeline.events.map((event, place) => inContext(event, shown, place));
+  const witnesses = timeline.witnesses.map((place) => (events[place]?.isImplied === true ? place + 1 : place));
+  return { ...timeline, events, witnesses: [...new Set(witnesses)] };
 }
 
 /**
@@ -71,12 +73,26 @@ function inContext(event: TimelineEvent, trace: readonly Observation[], place: n
     next.value === own.value;
   if (isWinningWrite || isRelease(own, next)) return { ...event, isImplied: true };
   const isActedOn = next !== undefined && next.party === own?.party && FOLLOWS_A_READ.has(next.type);
-  if (own?.type !== 'log.answered' || !isActedOn) return event;
+  const isLearned = own?.type === 'log.answered' || own?.type === 'decision.received';
+  if (!(isLearned && isActedOn) && !isWriteInFlight(trace, place)) return event;
   const { isDetail: _, ...step } = event;
   return step;
 }
 
-const FOLLOWS_A_READ: ReadonlySet<ObservationType> = new Set(['posting', 'posted', 'released', 'hold.left']);
+/** A write that the log records as the last event has no reply, so only its request tells when it was sent. */
+function isWriteInFlight(trace: readonly Observation[], place: number): boolean {
+  const [request, last] = [trace[place], trace.at(-1)];
+  if (request?.type !== 'log.invoked' || last?.type !== 'log.effective' || request.value !== last.value) return false;
+  return !trace.slice(place).some(({ type, party }) => type === 'log.answered' && party === request.party);
+}
+
+const FOLLOWS_A_READ: ReadonlySet<ObservationType> = new Set([
+  'posting',
+  'posted',
+  'released',
+  'cannot.post',
+  'hold.left',
+]);
 
 const isRelease = (first: Observation | undefined, second: Observation | undefined): boolean =>
   first?.type === 'released' && second?.type === 'dropped' && first.party === second.party;

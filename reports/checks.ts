@@ -16,7 +16,7 @@ import type { TraceProperty, TraceResult } from '../properties/results/trace-res
 import { counted } from './characters.ts';
 import type { Check, Conclusion } from './check.ts';
 import { conformanceChecks } from './conformance-checks.ts';
-import { comparisonChecks, findingsChecks, matrixChecks } from './draft-checks.ts';
+import { comparisonChecks, findingsChecks, matrixChecks, runCheck } from './draft-checks.ts';
 import { evidenceOfFailure, evidenceOfFinding, evidenceOfReplay, evidenceOfTrace } from './evidence.ts';
 import { lostProofChecks, proofChecks } from './proof-checks.ts';
 import { exploredWhy, killVerdict, mutantVerdict, propertyWhy, replayVerdict } from './reasons.ts';
@@ -43,7 +43,7 @@ export function checksOf(report: Report): readonly Check[] {
 function newChecksOf(report: Report): readonly Check[] {
   switch (report.kind) {
     case 'main': {
-      const { lint, campaign, mutants, proofs = [] } = report.result;
+      const { lint, campaign, mutants, proofs = [], defect } = report.result;
       return [
         ...orNothing(
           'lint',
@@ -55,6 +55,7 @@ function newChecksOf(report: Report): readonly Check[] {
         ...orNothing('mutations', campaign.draft, 'no mutation was tried', mutants.map(mutantCheck)),
         /** Scripts read the count of checks, so a proof counts only where it fails. */
         ...proofs.flatMap(proofChecks).filter(({ verdict }) => verdict !== 'held'),
+        ...(defect?.run === null ? [runCheck('AMB-03', defect)] : []),
       ];
     }
     case 'campaign':

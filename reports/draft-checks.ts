@@ -2,7 +2,7 @@
  * The checks of commands that judge drafts: comparing two, running their mutations, and confirming defects of their
  * text.
  */
-import type { FindingsResult } from '../properties/results/findings.ts';
+import type { FindingsResult, ReviewEvidence } from '../properties/results/findings.ts';
 import type { ControlResult, MatrixRow, MutationMatrixResult } from '../properties/results/matrix-result.ts';
 import type { ComparedVerdict, ComparisonResult, TellingSchedule } from '../properties/results/result.ts';
 import { counted } from './characters.ts';
@@ -95,7 +95,31 @@ function rowVerdict({ outcome, title, why, bounded, falls }: MatrixRow): Pick<Ch
 }
 
 /** A defect of the text must still be reproducible, and its repair must hold. */
-export function findingsChecks({ findings }: FindingsResult): readonly Check[] {
+export function findingsChecks({ findings, issues = [] }: FindingsResult): readonly Check[] {
+  const ofIssues = issues.flatMap(({ ambiguity, evidence, bound }) => [
+    ...evidenceChecks(ambiguity, evidence),
+    ...(bound === undefined ? [] : evidenceChecks(`the bound of ${ambiguity}`, bound)),
+  ]);
+  /** Scripts read the count of checks, so these count only where they fail. */
+  return [...readingChecks(findings), ...ofIssues.filter(({ verdict }) => verdict !== 'held')];
+}
+
+export const runCheck = (name: string, { command, run }: Pick<ReviewEvidence, 'command' | 'run'>): Check => ({
+  suite: 'properties',
+  subject: 'review',
+  name: `${name} has a run`,
+  required: true,
+  verdict: run === null ? 'violated' : 'held',
+  why: `${command} finds ${run === null ? 'none' : 'one'}`,
+  shows: [],
+});
+
+function evidenceChecks(name: string, evidence: ReviewEvidence): readonly Check[] {
+  const shown = runCheck(name, evidence);
+  return [shown, { ...shown, name: `${name} has a repair`, verdict: evidence.repair, why: evidence.repairCommand }];
+}
+
+function readingChecks(findings: FindingsResult['findings']): readonly Check[] {
   return findings.flatMap(({ ambiguity, draft, clauses, confirmed, missing, schedules, repair }): readonly Check[] => {
     const common = { suite: 'properties', subject: draft, required: true, shows: [] } as const;
     const falls = schedules.map(({ property }) => property).join(', ');

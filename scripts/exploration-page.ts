@@ -38,7 +38,7 @@ export function explorationPage(): string {
     '',
     ...EXPLORED_DIFFERENCES.map(difference),
     '',
-    '## What the printed readings cost',
+    '## What other readings cost',
     '',
     'Each draft differs from the reference in one switch, and some also have a rogue coordinator. `finality verify --draft NAME` with the',
     'bounds of the row prints the schedule. In the draft of the last column, none of these properties fails in any schedule within the same bounds.',

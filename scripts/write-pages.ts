@@ -8,6 +8,7 @@ import { explorationPage } from './exploration-page.ts';
 import { machinePictures } from './machine-pictures.ts';
 import { pagesWithTables } from './page-tables.ts';
 import { publishedSchemas } from './published-schemas.ts';
+import { switchesPage } from './switches-page.ts';
 import { traceLinesPage } from './trace-lines-page.ts';
 
 const docs = (name: string) => new URL(`../docs/${name}`, import.meta.url);
@@ -17,5 +18,6 @@ writeFileSync(docs('generated/commands.md'), await commandsPage());
 writeFileSync(docs('generated/coverage.md'), coveragePage());
 writeFileSync(docs('generated/trace-lines.md'), traceLinesPage());
 writeFileSync(docs('generated/exploration.md'), explorationPage());
+writeFileSync(docs('generated/switches.md'), switchesPage());
 for (const [name, picture] of await machinePictures()) writeFileSync(docs(name), picture);
 for (const [path, text] of await pagesWithTables()) writeFileSync(path, text);

@@ -157,6 +157,8 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
   isRequired(property: Property): boolean;
   /** Whether the draft claims something else, so that this property is not judged. */
   isLeftOut(property: Property): boolean;
+  /** Whether runs lack something of the draft that this property depends on. They may still violate it. */
+  cannotPass?(property: Property): boolean;
   /** Whether the act is large enough for a property to come up in it; one that is not cannot owe its exercise. */
   canComeUp(property: Property, act: Act): boolean;
   simulation(act: Act, scenario: Scenario): Simulation;

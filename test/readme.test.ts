@@ -54,11 +54,11 @@ describe('the README', () => {
 
   it('has only headline figures that their own pages have', () => {
     const section = readme.split('\n## ').find((each) => each.startsWith('Figures')) ?? '';
-    const [, findings = ''] = /(\d+) findings/.exec(section) ?? [];
+    const [, defects = 'no count'] = /(\d+ major and \d+ minor defects)/.exec(section) ?? [];
     const measured = section.match(/\d+ of \d+|\d+[,.]\d+/g) ?? [];
     expect(measured.length).toBeGreaterThan(0);
     expect(measured.filter((figure) => !read('docs/explanation/figures.md').includes(figure))).toEqual([]);
-    expect(read('docs/generated/findings.md')).toContain(`${findings} of ${findings} findings are confirmed`);
+    expect(read('docs/generated/findings.md')).toContain(defects);
   });
 
   it('links every tutorial', () => {

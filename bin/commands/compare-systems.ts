@@ -33,7 +33,7 @@ export function comparedSystems(a: string, b: string, given: object): Pair<OpenS
     if (isOwnModel(other)) ownFrom(other);
     throw usageError(`${other} is no system of one's own: compare two systems, or two drafts`);
   }
-  refuseIdle(given, "systems of one's own", (option) => option === 'children' || option === 'on');
+  refuseIdle(given, "systems of one's own", (option) => ['children', 'on', 'allow'].includes(option));
   return [first, second];
 }
 

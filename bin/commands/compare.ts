@@ -8,6 +8,7 @@ import { comparisonText, withOptions } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
+import { boundsFrom } from '../../runs/inputs/exploration.ts';
 import { nameWith, type SettingOptions } from '../../runs/inputs/settings.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
@@ -18,8 +19,9 @@ import { compareDrafts, compareFamilyDrafts } from '../../sims/authors/compariso
 import { losingProofs } from '../../sims/prover/lost-proofs.ts';
 import type { Provable } from '../../sims/prover/proving.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
+import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
-import { defaultFaults } from '../../sims/systems/composite/proved/faults.ts';
+import { defaultFaults, eachUpTo } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../sims/workers/jobs.ts';
@@ -33,6 +35,7 @@ import { comparedFamilies } from './compared-families.ts';
 interface CompareOptions extends Reporting, WorkerOptions, SettingOptions {
   readonly children?: string;
   readonly on?: string;
+  readonly allow?: string;
   readonly maxStates: string;
 }
 
@@ -44,6 +47,10 @@ export function compareCommand(): Command {
     .argument('<a>', 'the baseline, a draft or your own system: a name, a file, or a file in git (my-draft.ts@HEAD~1)')
     .argument('<b>', 'the changed one')
     .option('--children <n>', 'required children of a composite; 2 by default')
+    .option(
+      '--allow <list>',
+      'the faults of one search, as for finality verify (default: one search for each kind of fault)',
+    )
     .addOption(setOption())
     .option('--on <file>', 'for drafts of the gate or of sagas: your task or workflow, instead of one of each kind')
     .option(
@@ -67,6 +74,7 @@ seen (--max-states); 64 usage; 65 a draft file that cannot be used; 70 our own f
 Examples:
   finality compare reference reference+M-17
   finality compare reference ./my-draft.ts --max-states 2000    # a quick first look
+  finality compare reference ./my-draft.ts --allow log-outage,child-crash
   finality compare gate-reference ./my-gate.ts --on examples/a2a/purchase.task.json
   finality compare ./my-draft.ts@HEAD ./my-draft.ts --children 3
   finality compare examples/systems/two-phase.ts examples/systems/two-phase-hasty.ts`,
@@ -85,8 +93,14 @@ interface Comparison {
   readonly search: (runner: JobRunner, options: ComparisonOptions) => Promise<ComparisonResult | undefined>;
 }
 
+/** As in `verify`, a dishonest coordinator acts without being named. */
+function allowedFor(drafts: readonly [Draft, Draft], allow: string): CompositeBounds {
+  const rogue = drafts.find(({ rules }) => rules.coordinator === 'rogue');
+  return boundsFrom({ allow, composites: 1, logAccess: 'atomic' }, rogue ?? drafts[0]);
+}
+
 function comparisonOf(a: string, b: string, children: number, options: CompareOptions): Comparison {
-  const families = comparedFamilies(a, b, options.on);
+  const families = comparedFamilies(a, b, options.on, options.allow);
   if (families === undefined) {
     const read = [draftFrom(a), draftFrom(b)] as const;
     /** Beside a draft that needs the open engine, the other one runs there too. */
@@ -94,12 +108,15 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
     const withCharts = (draft: Draft, name: string) =>
       isOpen && draft.open === undefined && draft.written !== undefined ? draftFrom(name, undefined, true) : draft;
     const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
-    const provable = (draft: Draft): Provable => provableComposite(draft, plainAct(1), defaultFaults(draft, 'atomic'));
+    const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
+    const faultsOf = (draft: Draft) =>
+      allowed === undefined ? defaultFaults(draft, 'atomic') : [eachUpTo(allowed, 1)];
+    const provable = (draft: Draft): Provable => provableComposite(draft, plainAct(1), faultsOf(draft));
     return {
       provables: read.some(({ written }) => written?.isOpen) ? undefined : [provable(read[0]), provable(read[1])],
       drafts: drafts.map((draft) => ({ draft: draft.name, written: writtenIn(new CompositeSystem(draft)) })),
-      plan: { children },
-      search: (runner, how) => compareDrafts(runner, drafts, how),
+      plan: { children, ...(allowed && { bounds: allowed }) },
+      search: (runner, how) => compareDrafts(runner, drafts, { ...how, allowed }),
     };
   }
   refuseIdle(options, 'drafts of the gate or of sagas', (option) => option === 'children');
@@ -156,7 +173,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   note(`compared in ${((performance.now() - started) / 1000).toFixed(1)} s`);
   const shown = {
     ...result,
-    ...withOptions({ children: given.children, on: given.on, 'max-states': given.maxStates }),
+    ...withOptions({ children: given.children, on: given.on, allow: given.allow, 'max-states': given.maxStates }),
   };
   return conclude(run, { kind: 'comparison', result: shown }, () => comparisonText(shown, paint()), options);
 }

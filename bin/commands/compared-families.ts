@@ -10,10 +10,12 @@ import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { familyDraftFrom, familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { EVERY_KIND_OF_TASK } from '../../runs/inputs/examples.ts';
 import { isSaga, isTask } from '../../runs/inputs/input-kind.ts';
-import { sagaFrom } from '../../runs/inputs/saga.ts';
+import { sagaBoundsOf, sagaFrom } from '../../runs/inputs/saga.ts';
+import { refuseIdle } from '../../runs/library/given.ts';
 import type { NamedSetting } from '../../sims/authors/compared-scenes.ts';
 import {
   EVERY_KIND_OF_STEP,
+  sagaSettingsWithin,
   settingsOfTask,
   settingsOfWorkflow,
   usualSagaSettings,
@@ -39,12 +41,13 @@ function familyAsked(a: string, b: string, on: string | undefined): Family | und
 }
 
 /** Undefined for drafts of composites. `on`: the file of a task or a workflow. */
-export function comparedFamilies(a: string, b: string, on: string | undefined): Compared | undefined {
+export function comparedFamilies(a: string, b: string, on: string | undefined, allow?: string): Compared | undefined {
   const family = familyAsked(a, b, on);
   if (family === undefined) return undefined;
   const draftsFor = (acts: readonly unknown[]) =>
     [familyDraftFrom(family, a, acts), familyDraftFrom(family, b, acts)] as const;
   if (family.kind === 'delegated task') {
+    refuseIdle({ allow }, 'drafts of the gate', () => allow !== undefined);
     const tasks = (on === undefined ? EVERY_KIND_OF_TASK : [on]).map((file) => delegationFrom(file));
     const drafts = [familyDraftFrom(GATE_FAMILY, a, tasks), familyDraftFrom(GATE_FAMILY, b, tasks)] as const;
     return {
@@ -53,7 +56,9 @@ export function comparedFamilies(a: string, b: string, on: string | undefined): 
       provables: [provableGate(drafts[0], tasks), provableGate(drafts[1], tasks)],
     };
   }
-  if (on === undefined) return { drafts: draftsFor([EVERY_KIND_OF_STEP]), settings: usualSagaSettings() };
+  const within = (usual: readonly NamedSetting[]) =>
+    allow === undefined ? usual : sagaSettingsWithin(usual, sagaBoundsOf(allow));
+  if (on === undefined) return { drafts: draftsFor([EVERY_KIND_OF_STEP]), settings: within(usualSagaSettings()) };
   const plan = sagaFrom(on, { name: b }, {});
-  return { drafts: draftsFor([plan]), settings: settingsOfWorkflow(plan) };
+  return { drafts: draftsFor([plan]), settings: within(settingsOfWorkflow(plan)) };
 }

@@ -9,7 +9,7 @@ import { RULE_NAMES, switchFor } from '../../model/composite/rules.ts';
 import { REFERENCE_SWITCHES, SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
 import { familyOf } from '../../model/family/families.ts';
 import { type ClosedMachine, isClosed, type RoleSource } from '../../model/machine/closed-machine.ts';
-import { statechart, statechartDot } from '../../model/machine/statechart.ts';
+import { statechart, statechartDot, withoutIdleTimers } from '../../model/machine/statechart.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import { prunedChart } from '../../model/plain/pruned.ts';
 import { ambiguity } from '../../model/registry/index.ts';
@@ -179,7 +179,7 @@ async function writeCharts(graphs: readonly (readonly [string, string])[], folde
   note(`${graphs.length} charts are in ${folder}`);
 }
 
-const closed = (source: RoleSource): ClosedMachine => new MachineTable(source).closed();
+const closed = (source: RoleSource): ClosedMachine => withoutIdleTimers(new MachineTable(source).closed());
 const chartOf = (source: Source): string => (isWritten(source) ? machineMermaid(source) : statechart(closed(source)));
 
 /** Readings other than the reference's, and rules that no reading explains. */

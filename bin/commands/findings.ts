@@ -1,8 +1,11 @@
-/** `finality findings`: the defects of the draft's text, each searched anew, as the page that its authors read. */
+/** `finality findings`: a review of the Internet-Draft, with every run and every repair searched anew. */
 import { Command } from 'commander';
+import type { ReviewIssue } from '../../properties/results/findings.ts';
 import { findingsText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
+import { evidenceOf } from '../../runs/review/evidence.ts';
+import { ISSUES } from '../../runs/review/issues.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { findings } from '../../sims/authors/findings.ts';
@@ -37,9 +40,17 @@ async function report(options: FindingsOptions): Promise<number> {
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
   const run = new OpenRun(headerOf('findings', [], null), options);
-  const result = await withRunner(workers, ({ runner, stop, show }) =>
-    findings(runner, { lanes: workers, stop, progress: (done, of) => show(`${done} of ${of} searches`) }),
-  );
+  const result = await withRunner(workers, async ({ runner, stop, show }) => {
+    const issues: ReviewIssue[] = [];
+    for (const { search, timed, ...issue } of ISSUES) {
+      if (stop()) return undefined;
+      show(`Checking issue ${issues.length + 1} of ${ISSUES.length} and its repair`);
+      issues.push({ ...issue, evidence: await evidenceOf(search), ...(timed && { bound: await evidenceOf(timed) }) });
+    }
+    const progress = (done: number, of: number) => show(`Checking other readings: ${done} of ${of} searches`);
+    const readings = await findings(runner, { lanes: workers, stop, progress });
+    return readings && { ...readings, issues };
+  });
   if (result === undefined) {
     note('interrupted: the page is written only once everything has been searched');
     return EXIT.interrupted;

@@ -14,6 +14,8 @@ import { documentFrom, integerFrom } from '../../runs/inputs/documents.ts';
 import { MAIL_EXAMPLE, STRICT_EXAMPLE, taskExample } from '../../runs/inputs/examples.ts';
 import { proofOf } from '../../runs/library/prove.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
+import { runOf } from '../../runs/review/evidence.ts';
+import { LOST_ABORT } from '../../runs/review/issues.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../../runs/store/results.ts';
 import { huntMutant } from '../../sims/authors/table.ts';
@@ -68,23 +70,26 @@ async function main(options: MainOptions): Promise<number> {
   const plan: CompositePlan = { act, scenarios: MAIN_SCENARIOS, seed };
 
   const run = new OpenRun(headerOf('main', [named(STRICT_EXAMPLE)], { ...plan, runs }), options);
-  const { searched, hunted, proofs, interrupted } = await withRunner(
+  const { searched, hunted, proofs, defect, interrupted } = await withRunner(
     workers,
-    async ({ runner: pool, stop, show, campaign }) => {
+    async ({ runner: pool, stop, show }) => {
       const runner = journaled(pool, run);
       const searched = await searchCampaign(runner, new CompositeSystem(REFERENCE), plan, runs, MAIN_MINIMUM, {
         inFlight: workers * 2,
         stop,
-        progress: campaign('reference'),
+        progress: (done) => show(`Simulating crashes, timers and partitions: ${done.runs} of ${done.of} runs`),
       });
       const hunted = stop() ? [] : await hunt(runner, plan, show, stop);
+      show('Proving the claims for any number of children');
       const proofs = stop()
         ? []
         : [
             await proofOf(['T1', 'T2', 'NO-TIMEOUT-RELEASE'], { allow: 'usual' }),
             await proofOf(['GATE-RELEASE'], { document: taskExample('purchase') }),
           ];
-      return { searched, hunted, proofs, interrupted: stop() };
+      show('Checking the rule for a lost write as the draft prints it');
+      const defect = stop() ? undefined : await runOf(LOST_ABORT);
+      return { searched, hunted, proofs, defect, interrupted: stop() };
     },
   );
   const result: MainResult = {
@@ -95,6 +100,7 @@ async function main(options: MainOptions): Promise<number> {
     campaign: searched.result,
     mutants: hunted.map((each) => each.result),
     proofs,
+    ...(defect && { defect }),
   };
   if (interrupted) note(`interrupted: what is printed covers ${searched.result.runs} of ${runs} runs`);
   const code = conclude(
@@ -122,7 +128,7 @@ async function hunt(
       if (!draft.ok || !isPropertyId(mutation.caughtBy)) throw new Error(`mutation ${mutation.id} cannot be hunted`);
       const hunted = await huntMutant(runner, draft.value, REFERENCE, plan, mutation.caughtBy, MUTANT_RUNS, { stop });
       done++;
-      show(`mutations: ${done} of ${mutations.length} done`);
+      show(`Looking for planted bugs: ${done} of ${mutations.length} done`);
       return hunted;
     }),
   );

@@ -55,7 +55,8 @@ gives their number, because they do not see every schedule. If the draft violate
 300,000 states.
 
 Whether an act always closes (T2) is judged in small composites of one or two children, each with one kind of fault.
---liveness judges it within the bounds of the search instead. If it was not judged, the last line says so.
+--liveness judges it within the bounds of the search instead. If it was not judged, the last line says so. Both make only the
+assumptions that the draft makes. A violation under --without is shown as a warning, and does not change the exit code.
 
 The search of a system of one's own is cross-checked by ${SYSTEM_RUNS} seeded runs, or as many as --runs says. A violation there counts.
 

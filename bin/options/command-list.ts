@@ -109,7 +109,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   findings: {
     task: DRAFT,
-    description: 'print the defects of the published draft, with repairs',
+    description: 'print a review of the Internet-Draft, with runs and repairs',
     load: async () => (await import('../commands/findings.ts')).findingsCommand(),
   },
   export: {

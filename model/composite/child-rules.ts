@@ -157,8 +157,9 @@ export const CHILD_RULES = {
   abortWriters: {
     values: ['coordinator_and_prepared', 'and_rejecting', 'and_sweeper'],
     switch: { name: 'abort_writers', ambiguity: 'AMB-07', published: 'coordinator_and_prepared' },
-    readBy: 'child',
-    about: 'who may write ABORT',
+    readBy: 'child and sweeper',
+    about:
+      'who may write ABORT: also a child that rejects, or a sweeper, which is an operator that tries to abort every composite',
   },
   onUndo: {
     values: ['refuse'],

@@ -1,5 +1,5 @@
 /**
- * The mutations that the machines can express, as data: which rule changes, and to what. The registry (section 6) says
+ * The mutations that the machines can express, as data: which rule changes, and to what. `model/registry/` says
  * what each breaks and what must catch it; `registry/expected-verdicts.ts` has the verdicts that we expect. Mutations
  * of documents, digests and receipts, which no machine reads, are in `binding-mutations.ts`.
  */

@@ -1,5 +1,5 @@
 /**
- * Every switch of the registry's table (section 5.5): the readings that an ambiguity allows, safest first. Most are rules of a
+ * Every switch: the readings that an ambiguity allows, the reference's first. Most are rules of a
  * machine and have their row there; the rest stand here. `readBy` says who reads a switch today: one that nothing reads yet
  * is refused on the command line instead of being accepted without effect.
  */
@@ -67,6 +67,7 @@ export type Switches = SwitchesOf<typeof RULES> &
     readonly [N in keyof typeof WITHOUT_MACHINE]: (typeof WITHOUT_MACHINE)[N]['values'][number];
   };
 export type SwitchName = keyof Switches;
+export type CompositeSwitchName = keyof SwitchesOf<typeof RULES> | keyof typeof WITHOUT_MACHINE;
 export type SwitchValue<N extends SwitchName> = Switches[N];
 
 const switchesIn = (table: RuleTable, domain: SwitchDefinition['domain']): readonly [string, SwitchDefinition][] =>

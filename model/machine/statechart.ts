@@ -32,6 +32,28 @@ export function chartOf({ states, rows, alphabet }: ClosedMachine): Chart {
   return { states: names, arrows: [...arrows.values()].map((each) => ({ ...each, labels: [...each.labels] })) };
 }
 
+/**
+ * The machine without its reactions to timers that it never starts, and without what only follows from those. Its table
+ * has a row for every event of its alphabet, whether that can occur or not.
+ */
+export function withoutIdleTimers(machine: ClosedMachine): ClosedMachine {
+  const { alphabet, rows } = machine;
+  const started = new Set(
+    rows.flatMap(([, , outputs]) => outputs.flatMap((each) => (each.type === 'arm' ? `TIMER.${each.timer}` : []))),
+  );
+  const isIdle = (type = ''): boolean => type.startsWith('TIMER.') && !started.has(type);
+  const possible = rows.filter(([row]) => !isIdle(alphabet[row % alphabet.length]?.type));
+  const sourceOf = (row: number): number => Math.floor(row / alphabet.length);
+  const reachedBy = (some: ClosedMachine['rows']): ReadonlySet<number> => {
+    const reached = new Set([0]);
+    for (const state of reached) for (const [row, next] of some) if (sourceOf(row) === state) reached.add(next);
+    return reached;
+  };
+  /** A table may have further initial states, for the first and the last child. Their rows stay. */
+  const [before, after] = [reachedBy(rows), reachedBy(possible)];
+  return { ...machine, rows: possible.filter(([row]) => after.has(sourceOf(row)) || !before.has(sourceOf(row))) };
+}
+
 /** As a Mermaid state diagram. */
 export function statechart(machine: ClosedMachine): string {
   const { states, arrows } = chartOf(machine);

@@ -18,7 +18,7 @@ export function reasonInTrace(property: PropertyId, trace: readonly Observation[
     case 'TB':
       return stuckChild(trace) ?? repeatedPromise(trace);
     case 'T2':
-      return stuckChild(trace) ?? openPromise(trace);
+      return stuckChild(trace) ?? openPromise(trace) ?? neverDecided(trace);
     case 'T1':
     case 'NoSplit':
       return commitOfChild(trace);
@@ -136,4 +136,12 @@ function openPromise(trace: readonly Observation[]): Reason | undefined {
     trace.some((each) => (each.type === 'posted' || each.type === 'dropped') && childOf(each) === child);
   const open = trace.find((each) => each.type === 'prepared' && !hasEnded(childOf(each)));
   return open && reason('composite/promise-left-open', { child: `${childOf(open)}` }, [open.seq]);
+}
+
+/** No child has promised, so none has a timer, and no party has tried to decide or has missed the log. */
+export function neverDecided(trace: readonly Observation[]): Reason | undefined {
+  const speaksAgainst = (each: Observation): boolean =>
+    ['prepared', 'posted', 'log.effective', 'log.down'].includes(each.type) ||
+    (each.type === 'log.answered' && each.value !== 'EMPTY');
+  return trace.some(speaksAgainst) ? undefined : reason('composite/never-decided', {}, []);
 }

@@ -1,15 +1,16 @@
 /** The result of `finality findings`. */
 import * as z from 'zod';
+import { failureSummarySchema } from './failure.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
 
-/** A defect of the draft's text: the properties that fail, with their shortest schedules, and whether they hold after the repair. */
+/** An unsafe reading of the draft: the properties that fail, with their shortest schedules, and whether they hold after the repair. */
 export const findingResultSchema = z.object({
   ambiguity: z.string(),
   clauses: z.array(z.string()),
-  says: z.string().describe('What the text leaves open or gets wrong, quoted from the registry.'),
+  says: z.string().describe('What the text leaves open or gets wrong, in our words.'),
   draft: z.string(),
   children: z.int(),
-  isPrinted: z.boolean().describe('Whether the text prints this reading (`published`) or only allows it.'),
+  isPrinted: z.boolean().describe('Whether the text, read literally, has this reading.'),
   changed: z.string().nullable().describe('The rule that a mutation changes, if no switch has the reading.'),
   bounds: z.array(z.object({ name: z.string(), value: z.string() })),
   options: z.array(z.string()).describe('The options of `finality verify` that allow this and nothing else.'),
@@ -45,8 +46,34 @@ export const neighboursResultSchema = z.object({
 });
 export type NeighboursResult = Plain<typeof neighboursResultSchema>;
 
+const evidenceSchema = z.object({
+  command: z.string().describe('It prints the run.'),
+  run: failureSummarySchema.nullable().describe('Null if the search no longer finds the violation.'),
+  repairCommand: z.string(),
+  repair: z.enum(['held', 'violated', 'not judged']).describe('The verdict on the same property after the repair.'),
+  states: z.int().describe('Of the repaired model.'),
+});
+export type ReviewEvidence = Plain<typeof evidenceSchema>;
+
+/** Its texts are Markdown. */
+const reviewIssueSchema = z.object({
+  ambiguity: z.string(),
+  severity: z.enum(['major', 'minor', 'question']),
+  title: z.string(),
+  where: z.string(),
+  says: z.string(),
+  problem: z.string(),
+  consequence: z.string(),
+  proposal: z.string(),
+  checked: z.string().describe('What the repaired model has, and what it leaves out.'),
+  evidence: evidenceSchema,
+  bound: evidenceSchema.optional().describe('Of a timed model, just below and just above the proposed bound.'),
+});
+export type ReviewIssue = Plain<typeof reviewIssueSchema>;
+
 export const findingsResultSchema = z.object({
   findings: z.array(findingResultSchema),
   neighbours: neighboursResultSchema,
+  issues: z.array(reviewIssueSchema).optional().describe('The issues of the review that have a run.'),
 });
 export type FindingsResult = Plain<typeof findingsResultSchema>;

@@ -1,6 +1,7 @@
 /** The result of `finality main`. */
 import * as z from 'zod';
 import { campaignResultSchema } from './campaign-result.ts';
+import { failureSummarySchema } from './failure.ts';
 import { lintResultSchema } from './lint-result.ts';
 import { mutantResultSchema } from './mutation-result.ts';
 import type { Plain } from './plain.ts';
@@ -12,5 +13,9 @@ export const mainResultSchema = z.object({
   campaign: campaignResultSchema,
   mutants: z.array(mutantResultSchema),
   proofs: z.array(proofResultSchema).optional(),
+  defect: z
+    .object({ command: z.string(), run: failureSummarySchema.nullable() })
+    .optional()
+    .describe("The worst defect of the draft's text, as the model checker has found it. `run` is null if it has not."),
 });
 export type MainResult = Plain<typeof mainResultSchema>;

@@ -47,6 +47,7 @@ export const verificationResultSchema = z.object({
   draft: z.string(),
   composite: z.string().describe('The name of what was explored: a composite, a delegated task, or a custom protocol.'),
   children: z.int().optional().describe('Absent if it is no composite.'),
+  model: z.string().optional().describe('Of a composite: its document and the names of its children, in words.'),
   bounds: z
     .array(z.object({ name: z.string(), value: z.string() }))
     .describe('Which faults may happen, and how often.'),

@@ -5,11 +5,17 @@ import { checksOf } from '../checks.ts';
 import { type Paint, verdictBrush, verdictText } from '../paint.ts';
 import { type Cell, type Column, table } from '../table.ts';
 import { type Fact, framed } from './conclusion.ts';
+import { excusedLines } from './excused.ts';
 import { indented } from './layout.ts';
 
 export function campaignText(result: CampaignResult, paint: Paint, isVerbose = false): string {
   const checks = checksOf({ kind: 'campaign', result });
-  return framed({ checks, facts: campaignFacts(result), details: campaignLines(result, paint) }, paint, isVerbose);
+  const excused = excusedLines(checks, () => null, paint, isVerbose);
+  return framed(
+    { checks, facts: campaignFacts(result), excused, details: campaignLines(result, paint) },
+    paint,
+    isVerbose,
+  );
 }
 
 export function campaignLines(result: CampaignResult, paint: Paint): readonly string[] {

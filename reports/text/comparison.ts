@@ -24,6 +24,11 @@ const isOpen = ({ verdict, why }: ComparedVerdict): boolean => why !== undefined
 /** Only one of the two was judged by it. */
 const isUneven = ({ verdicts: [first, second] }: ComparedProperty): boolean => isOpen(first) !== isOpen(second);
 
+/** Its search stopped at --max-states without a violation. */
+const isUnfinished = ({ verdict, upTo }: ComparedVerdict): boolean => upTo !== null && verdict !== 'violated';
+/** A violation of the second draft counts however far the searches got. All else needs both to have ended. */
+const isUndecided = (each: ComparedProperty): boolean => !isWorse(each) && each.verdicts.some(isUnfinished);
+
 /** What differs comes first; the properties with one verdict in both drafts follow in a few lines. */
 export function comparisonText(result: ComparisonResult, paint: Paint): string {
   const { drafts, children, settings, properties, schedules } = result;
@@ -33,7 +38,7 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
     each.property,
     said(each.verdicts[0]),
     said(each.verdicts[1]),
-    { text: CHANGES[each.change], brush: isWorse(each) ? paint.red : paint.green },
+    isUndecided(each) ? 'undecided' : { text: CHANGES[each.change], brush: isWorse(each) ? paint.red : paint.green },
   ]);
   const columns = [{ title: 'property' }, { title: first }, { title: second }, { title: 'change' }];
   const states = ([0, 1] as const).map((side) => grouped(settings.reduce((sum, each) => sum + each.states[side], 0)));
@@ -44,7 +49,12 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
     ...(rows.length === 0 ? [] : ['', ...table(columns, rows, paint)]),
     ...alike(schedules).flatMap((group) => ['', ...scheduleLines(group, drafts, paint)]),
     '',
-    ...labelled('Unchanged', LABEL_WIDTH, unchangedLines(properties.filter((each) => !isUneven(each)))),
+    ...labelled(
+      'Unchanged',
+      LABEL_WIDTH,
+      unchangedLines(properties.filter((each) => !isUneven(each) && !isUndecided(each))),
+    ),
+    ...labelled('Undecided', LABEL_WIDTH, undecidedLines(properties.filter(isUndecided))),
     ...labelled(
       'Setting',
       LABEL_WIDTH,
@@ -69,7 +79,7 @@ function proofLines({ lostProofs, drafts }: ComparisonResult): readonly string[]
   );
 }
 
-const isRepair = ({ change }: ComparedProperty): boolean => change === 'repaired';
+const isRepair = (each: ComparedProperty): boolean => each.change === 'repaired' && !isUndecided(each);
 
 const namesOf = (properties: readonly ComparedProperty[]): string =>
   properties.map(({ property }) => property).join(', ') || 'nothing that was seen';
@@ -98,20 +108,21 @@ function hiddenLines(
   );
 }
 
+const undecidedLines = ({ length }: readonly ComparedProperty[]): readonly string[] =>
+  length === 0 ? [] : [`${counted(length, 'property', 'properties')}. The search stopped at --max-states.`];
+
 function incompleteLines(settings: ComparisonResult['settings']): readonly string[] {
-  const depths = settings.flatMap(({ upTo }) => upTo.flatMap((steps) => steps ?? []));
-  if (depths.length === 0) return [];
   const cut = settings.filter(({ upTo }) => upTo.some((steps) => steps !== null));
-  return wrapped(
-    `${counted(cut.length, 'setting')} stopped at --max-states, with every schedule of up to ${Math.min(...depths)} to ${Math.max(...depths)} steps seen (--json has each). A longer violation of either draft may be missing.`,
-  );
+  if (cut.length === 0) return [];
+  const searches = counted(settings.length, 'search', 'searches');
+  return [`${cut.length} of ${searches} did not finish. Run again with a higher --max-states.`];
 }
 
 function said({ verdict, claimed, steps, upTo, runs, why }: ComparedVerdict): string {
   if (why !== undefined) return `${verdictText(verdict)}: ${oneLine(why)}`;
   const found = steps === null ? undefined : `violated in ${counted(steps, 'step', 'steps')}`;
   const whole = `${verdictText(verdict)}${runs === null ? '' : ` in ${grouped(runs)} runs`}`;
-  const bounded = upTo === null ? whole : `passed for ${counted(upTo, 'step', 'steps')}`;
+  const bounded = upTo === null ? whole : 'undecided';
   return `${found ?? bounded}${claimed ? '' : ' (not claimed)'}`;
 }
 

@@ -25,6 +25,8 @@ export interface Frame {
   readonly facts: readonly Fact[];
   /** The facts are the result, so none is held back. */
   readonly hasAllFacts?: boolean;
+  /** Runs that violate what is not required. They follow the failures. */
+  readonly excused?: readonly string[];
   /** Only under --verbose. */
   readonly details?: readonly string[];
   /** What the verdict does not cover, added to its line. */
@@ -32,12 +34,13 @@ export interface Frame {
 }
 
 export function framed(
-  { checks, facts, hasAllFacts = false, details = [], beside }: Frame,
+  { checks, facts, hasAllFacts = false, excused = [], details = [], beside }: Frame,
   paint: Paint,
   isVerbose: boolean,
 ): string {
   return [
     ...causeLines(causesOf(checks), paint, isVerbose),
+    ...excused,
     ...(isVerbose && details.length > 0 ? [...details, ''] : []),
     ...openLines(
       checks.filter((check) => !isExplained(check)),

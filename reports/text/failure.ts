@@ -33,19 +33,41 @@ function headline({ harm, rules }: Explanation, paint: Paint, isVerbose: boolean
   return all.map((line, index) => `${index === 0 ? paint.bold(paint.red('FAIL')) : '    '}  ${line}`);
 }
 
+function stepLines(steps: Explanation['steps'], paint: Paint): readonly string[] {
+  const digits = String(steps.at(-1)?.number).length;
+  return steps.flatMap(({ number, text, isMarked }) =>
+    labelled(
+      `${isMarked ? '>' : ' '} ${String(number).padStart(digits)}`,
+      digits + 4,
+      wrapped(text, widthOf(paint) - digits - 4),
+    ).map((line) => (isMarked ? paint.bold(line) : line)),
+  );
+}
+
+/** Every step of a failure, and nothing else. */
+export const runLines = (failure: FailureSummary, paint: Paint): readonly string[] =>
+  stepLines(explain(evidenceOfFailure(failure)).steps, paint);
+
+/** A run that is no failure, and so has no cause and no fix. */
+export function warningLines(
+  title: string,
+  explanation: Explanation,
+  paint: Paint,
+  isVerbose: boolean,
+): readonly string[] {
+  const { harm, steps, keySteps, seen } = explanation;
+  return [
+    ...labelled('Warning', LABEL + 1, wrapped(title, widthOf(paint) - LABEL - 1)).map(paint.yellow),
+    ...stepLines(isVerbose ? steps : keySteps, paint),
+    ...indented([...seen.flatMap((text) => field(paint, 'Seen', text)), ...field(paint, 'Harm', harm)]),
+  ];
+}
+
 /** What stands between the headline and the way to repeat the failure. */
 export function findingLines(explanation: Explanation, paint: Paint, isVerbose: boolean): readonly string[] {
   const { steps, keySteps, cause, fix, seen, notes } = explanation;
-  const shown = isVerbose ? steps : keySteps;
-  const digits = String(shown.at(-1)?.number).length;
   return [
-    ...shown.flatMap(({ number, text, isMarked }) =>
-      labelled(
-        `${isMarked ? '>' : ' '} ${String(number).padStart(digits)}`,
-        digits + 4,
-        wrapped(text, widthOf(paint) - digits - 4),
-      ).map((line) => (isMarked ? paint.bold(line) : line)),
-    ),
+    ...stepLines(isVerbose ? steps : keySteps, paint),
     ...indented([
       ...field(paint, 'Cause', cause),
       ...field(paint, 'Fix', fix),

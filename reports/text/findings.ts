@@ -1,140 +1,122 @@
-/** `docs/generated/findings.md`: defects of the draft for its authors, each with a command that reproduces it. */
-
-import type { FindingResult, FindingsResult, NeighboursResult } from '../../properties/results/findings.ts';
+/** The review of the Internet-Draft as Markdown: a summary, then major issues, minor issues, questions and nits. */
+import type {
+  FindingResult,
+  FindingsResult,
+  NeighboursResult,
+  ReviewEvidence,
+  ReviewIssue,
+} from '../../properties/results/findings.ts';
 import { counted, grouped } from '../characters.ts';
-import { verdictText } from '../paint.ts';
+import { findingsChecks } from '../draft-checks.ts';
+import { PLAIN, verdictText } from '../paint.ts';
+import { runLines } from './failure.ts';
+import { BASIS, FURTHER_QUESTIONS, NITS, PITFALLS } from './review-notes.ts';
 
-type Bounds = FindingResult['bounds'];
+const list = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
+const block = (language: string, lines: readonly string[]): string => [`\`\`\`${language}`, ...lines, '```'].join('\n');
 
-export function findingsText({ findings, neighbours }: FindingsResult): string {
-  const confirmed = findings.filter((each) => each.confirmed).length;
-  const repaired = findings.filter(({ repair }) => repair.verdict === 'held').length;
-  return `${[
-    '# Findings for the authors of the composite draft',
-    '',
-    'Written by `finality findings`, which explores all of it anew. What the text prints or allows is taken at its word, one reading at a time, in a',
-    'draft that is the reference otherwise; the schedule is the shortest of all, in registry steps. A repair holds if every schedule of the repaired',
-    `draft was seen, within the same bounds, and nothing of the finding falls. ${confirmed} of ${findings.length} findings are confirmed, ${repaired} of ${findings.length} repairs hold.`,
-    '',
-    '| ambiguity | draft | falls, in so many steps | repaired by | then |',
-    '| --- | --- | --- | --- | --- |',
-    ...findings.map(summary),
-    '',
-    'Other findings no schedule shows: AMB-10, 11, 12, 26 and 27 are about claims, receipts and time (`finality explain AMB-26`). The delegation',
-    'gate and the sagas are documents of their own ([coverage.md](coverage.md)).',
-    ...findings.flatMap((finding) => ['', ...section(finding)]),
-    '',
+export function findingsText(result: FindingsResult): string {
+  const { findings, neighbours, issues = [] } = result;
+  const sections = (severity: ReviewIssue['severity']): readonly string[] =>
+    issues.flatMap((issue, index) => (issue.severity === severity ? issueParagraphs(issue, index + 1) : []));
+  const failed = findingsChecks(result).filter(({ verdict }) => verdict !== 'held');
+  return [
+    '# Review of draft-das-composite-execution-finality-01',
+    ...failed.map(({ name, why }) => `**Not confirmed**: ${why}. The check "${name}" did not pass.`),
+    '## Summary',
+    summary(issues),
+    '## What this review rests on',
+    list(BASIS),
+    '## Major issues',
+    ...sections('major'),
+    '## Minor issues',
+    ...sections('minor'),
+    '## Questions',
+    ...sections('question'),
+    '### Further questions',
+    list(FURTHER_QUESTIONS),
+    '## Nits',
+    list(NITS),
+    '## Pitfalls for implementers',
+    'The text does not ask for any of these, so they are no defects of it. The model checker finds a violation for each, and checks its remedy.',
+    pitfallTable(findings),
+    '## All repairs together',
     ...allRepairs(findings),
-    '',
-    ...together(neighbours),
-  ].join('\n')}\n`;
+    ...pairs(neighbours),
+  ].join('\n\n');
 }
 
-function summary({ ambiguity, draft, schedules, missing, repair, withoutA7 }: FindingResult): string {
-  const falls = [
-    ...schedules.map(({ property, schedule }) => `${property} ${withoutA7 ? '*open*' : schedule.length}`),
-    ...missing.map((id) => `${id} **not seen**`),
+function summary(issues: readonly ReviewIssue[]): string {
+  const count = (severity: ReviewIssue['severity']): number =>
+    issues.filter((each) => each.severity === severity).length;
+  return [
+    'We modelled the coordinator, the children and the decision log as state machines, and checked them under crashes, timers, outages and lost messages.',
+    'Theorem 1 stands, and for a repaired reading of the text we have proved it for any number of children, as well as Theorem 2 under one further assumption.',
+    `Read literally, the text has ${count('major')} major and ${count('minor')} minor defects, and each major one lets a composite take effect in part: the rule for a lost write, the trust in the writer of COMMIT, and authorizations that lapse.`,
+  ].join('\n');
+}
+
+function issueParagraphs(issue: ReviewIssue, number: number): readonly string[] {
+  const { ambiguity, title, where, says, problem, consequence, proposal, checked, evidence, bound } = issue;
+  return [
+    `### ${number}. ${title} (${ambiguity})`,
+    `**Where.** ${where}`,
+    `**What the text says.** ${says}`,
+    `**The problem.** ${problem}`,
+    ...runBlocks(evidence),
+    `**Consequence.** ${consequence}`,
+    `**Proposed change.** ${proposal}`,
+    `**Check of the repair.** ${checked}`,
+    list([evidence, ...(bound === undefined ? [] : [bound])].map(repairWords)),
+    ...(bound === undefined
+      ? []
+      : [
+          '<details><summary>With one millisecond less, the authorization can lapse</summary>',
+          ...runBlocks(bound),
+          '</details>',
+        ]),
   ];
-  const change = repair.change.map((each) => `\`${each}\``).join(', ');
-  return `| ${[ambiguity, `\`${draft}\``, falls.join(', '), change, verdictText(repair.verdict)].join(' | ')} |`;
 }
 
-function section(finding: FindingResult): readonly string[] {
-  const { ambiguity, clauses, says, draft, isPrinted, changed, schedules, missing, repair, withoutA7 } = finding;
-  const reading =
-    changed === null ? (isPrinted ? 'printed' : 'allowed by the text') : `allowed by the text: ${changed}`;
-  const change = repair.change.map((each) => `\`${each}\``).join(', ');
+const runBlocks = ({ command, run }: ReviewEvidence): readonly string[] => [
+  block('sh', [command]),
+  run === null ? '**The search has found no such run.**' : block('text', runLines(run, PLAIN)),
+];
+
+function repairWords({ repairCommand, repair, states }: ReviewEvidence): string {
   const outcome = {
-    held: `passed, over every schedule (${counted(repair.states, 'state')})`,
-    violated: '**violated**',
-    'not judged': '**not judged**: not every schedule was seen',
-  }[repair.verdict];
-  return [
-    `## ${ambiguity}: \`${draft}\``,
-    '',
-    `**What the text says** (${clauses.join(', ')}): ${says}`,
-    '',
-    `The reading is ${reading}. What may go wrong: ${wrong(finding.bounds)}.`,
-    ...alike(schedules).flatMap(([first, ...others]) => [
-      '',
-      ...[first, ...others].map(({ property, rule }) => `- **${property}** falls: ${rule}`),
-      '',
-      ...steps(first.schedule, withoutA7),
-    ]),
-    ...(missing.length === 0 ? [] : ['', `**Not confirmed**: ${missing.join(', ')} did not fall.`]),
-    '',
-    `**Repaired by** ${change}: ${outcome}.`,
-    '',
-    ...command(finding.draft, finding.children, finding.options, withoutA7),
-  ];
+    held: 'finds no such run',
+    violated: '**still finds such a run**',
+    'not judged': '**has no verdict**',
+  }[repair];
+  return `\`${repairCommand}\` ${outcome} in ${counted(states, 'state')}.`;
 }
 
-function steps(schedule: readonly string[], staysOpen: boolean): readonly string[] {
-  const lines = schedule.map((step, index) => `${String(index + 1).padStart(2)}  ${step}`);
-  return ['```text', ...lines, ...(staysOpen ? ['    for ever: no party decides'] : []), '```'];
+function pitfallTable(findings: readonly FindingResult[]): string {
+  const rows = findings.flatMap(({ draft, ambiguity, repair }) => {
+    const words = PITFALLS.get(draft);
+    return words === undefined ? [] : [`| ${ambiguity} | ${words.join(' | ')} | ${verdictText(repair.verdict)} |`];
+  });
+  return ['| Id | Mistake | Harm | Remedy | Its check |', '| --- | --- | --- | --- | --- |', ...rows].join('\n');
 }
-
-type Schedule = FindingResult['schedules'][number];
-
-/** Groups properties that are violated by the same schedule. */
-function alike(schedules: readonly Schedule[]): readonly (readonly [Schedule, ...Schedule[]])[] {
-  const groups = new Map<string, readonly [Schedule, ...Schedule[]]>();
-  for (const each of schedules) {
-    const key = each.schedule.join('\n');
-    const known = groups.get(key);
-    groups.set(key, known === undefined ? [each] : [...known, each]);
-  }
-  return [...groups.values()];
-}
-
-const wrong = (bounds: Bounds): string =>
-  bounds
-    .filter(({ value }) => value !== 'atomic')
-    .map(({ name, value }) => (value === 'yes' ? name : `${name} ${value}`))
-    .join(', ') || 'nothing but the order of things';
-
-function command(draft: string, children: number, options: readonly string[], withoutA7: boolean): readonly string[] {
-  const liveness = withoutA7 ? ['--liveness --without A7'] : [];
-  return [
-    '```sh',
-    [`finality verify --draft ${draft} --children ${children}`, ...options, ...liveness].join(' '),
-    '```',
-  ];
-}
-
-/** No schedule shows this defect, because a search lets every party reach the log in the end. */
-const REPAIR_OF_A6 = 'A6_scope=per_party';
 
 function allRepairs(findings: readonly FindingResult[]): readonly string[] {
   const switches = findings.flatMap(({ repair }) => repair.change).filter((each) => each.includes('='));
-  const draft = ['published', ...new Set(switches), REPAIR_OF_A6].join('+');
+  const draft = ['published', ...new Set(switches), 'A6_scope=per_party'].join('+');
   return [
-    '## All repairs together',
-    '',
-    'Closure needs one more repair (AMB-19). As printed, A6 lets one child lose the log for ever, and that child stays in HOLD. So A6 must hold for',
-    `each party: \`${REPAIR_OF_A6}\`. With that and the repairs above, this command proves closure (T2) for any number of children:`,
-    '',
-    '```sh',
-    `finality prove --draft ${draft}`,
-    '```',
+    'Our model `published` takes the literal reading of the text, but follows the pseudocode in issue 1. With the repairs and remedies above, this command proves both theorems of it for any number of children:',
+    block('sh', [`finality prove --draft ${draft}`]),
   ];
 }
 
-function together({ readings, searches, states, within, found }: NeighboursResult): readonly string[] {
+function pairs({ readings, searches, found }: NeighboursResult): readonly string[] {
+  const lead = `We also tried ${readings.length} literal readings alone and in pairs, in ${grouped(searches)} bounded searches.`;
+  if (found.length === 0) return [`${lead} No pair breaks more than its two readings do alone.`];
+  const items = found.map(
+    ({ readings: pair, property }) => `${pair.map((each) => `\`${each}\``).join(' with ')} breaks ${property}.`,
+  );
   return [
-    '## Two readings together',
-    '',
-    `The readings that \`published\` prints and a machine obeys (${readings.map((each) => `\`${each}\``).join(', ')}) alone and in pairs,`,
-    `at two children, each with: ${within.map(wrong).join('; or ')}. ${grouped(searches)} searches, ${grouped(states)} states, the shortest schedules first.`,
-    'What falls with two of them, and within the same bounds with neither alone, has no row in the registry:',
-    ...(found.length === 0 ? ['', 'nothing.'] : []),
-    ...found.flatMap(({ readings: pair, draft, options, property, schedule }) => [
-      '',
-      `### ${property}: ${pair.map((each) => `\`${each}\``).join(' and ')}`,
-      '',
-      ...steps(schedule, false),
-      '',
-      ...command(draft, 2, options, false),
-    ]),
+    `${lead} These break a property under faults with which neither does alone, so either repair removes that run. \`finality findings --json\` has it.`,
+    list(items),
   ];
 }

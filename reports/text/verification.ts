@@ -7,6 +7,7 @@ import { exploredWhy } from '../reasons.ts';
 import { type Cell, table } from '../table.ts';
 import { unclaimedFacts, verdictCell } from './campaign.ts';
 import { type Fact, framed } from './conclusion.ts';
+import { excusedLines } from './excused.ts';
 import { indented } from './layout.ts';
 
 export function verificationText(result: VerificationResult, paint: Paint, isVerbose = false): string {
@@ -24,8 +25,10 @@ export function verificationText(result: VerificationResult, paint: Paint, isVer
     ...(result.cutBy === undefined ? [] : [`some steps were cut by ${result.cutBy.join(' and ')}`]),
   ];
   const beside = limits.join('; ') || undefined;
+  const excuseOf = (id: string) => result.properties.find(({ property }) => property === id)?.excuse;
+  const excused = excusedLines(checks, excuseOf, paint, isVerbose);
   return framed(
-    { checks, facts: factsOf(result), hasAllFacts: result.warnings !== undefined, details, beside },
+    { checks, facts: factsOf(result), hasAllFacts: result.warnings !== undefined, excused, details, beside },
     paint,
     isVerbose,
   );
@@ -36,7 +39,9 @@ function factsOf(result: VerificationResult): readonly Fact[] {
   const subject = children === undefined ? composite : `${composite}, ${counted(children, 'child', 'children')}`;
   const size = `depth ${grouped(result.depth)}, ${grouped(Math.ceil(result.bytes / 2 ** 20))} MiB`;
   return [
-    ['Subject', `${subject}, with the rules of ${draft}`],
+    result.model === undefined
+      ? ['Subject', `${subject}, with the rules of ${draft}`]
+      : ['Model', `${result.model}, under the rules of ${draft}`],
     ['Search', `${order}, ${bounded === null ? 'complete' : `bounded: ${bounded}`}`],
     [
       'States',

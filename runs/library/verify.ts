@@ -3,6 +3,7 @@
 import type { VerificationResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { verificationText } from '../../reports/index.ts';
+import type { Act } from '../../sims/composite/act.ts';
 import { NO_DEADLOCK } from '../../sims/generic-engine/deadlock-verdict.ts';
 import { OpenSystem } from '../../sims/generic-engine/system.ts';
 import { verifyingOpen } from '../../sims/generic-engine/verification.ts';
@@ -109,25 +110,38 @@ interface Search {
   /** What the record says was asked. */
   readonly plan: unknown;
   readonly test?: TestForm | undefined;
+  /** What is explored, in words. */
+  readonly model?: string;
   readonly slices: Slices<Verified>;
   /** What the reader of the file has found: the mistakes that keep a handler from being checked. */
   readonly unchecked?: readonly string[] | undefined;
+}
+
+function planned(search: ReturnType<typeof searchFor>, asked: Given, options: VerifyOptions): Search {
+  const chosen = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+  const settings: Settings = { ...VERIFY_DEFAULTS, ...chosen, ...asked };
+  return search(settings, {
+    mostStates: integerFrom('--max-states', settings.maxStates, 1, 500_000_000),
+    mostBytes: integerFrom('--memory', settings.memory, 1, 1_000_000) * 2 ** 20,
+  });
+}
+
+/** The result alone, without a record, files or notices. */
+export async function verificationOf(input: Input, options: VerifyOptions): Promise<VerificationResult> {
+  const asked = given(input, options);
+  const { slices } = planned(searchFor(asked, options), asked, options);
+  return (await inSlices(slices, progressText, options)).value.result;
 }
 
 export async function verify(input: Input, options: VerifyOptions = {}): Promise<Verification> {
   const asked = given(input, options);
   const search = searchFor(asked, options);
   refuseOverwriting(asked.file, options);
-  const chosen = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
-  const settings: Settings = { ...VERIFY_DEFAULTS, ...chosen, ...asked };
-  const { plan, test, slices, unchecked } = search(settings, {
-    mostStates: integerFrom('--max-states', settings.maxStates, 1, 500_000_000),
-    mostBytes: integerFrom('--memory', settings.memory, 1, 1_000_000) * 2 ** 20,
-  });
+  const { plan, test, model, slices, unchecked } = planned(search, asked, options);
   const run = openRun({ ...headerOf('verification', asked.files, plan), test }, options);
   const { value, seconds } = await inSlices(slices, progressText, options);
   const { interrupted, withoutEffect } = value;
-  const result: VerificationResult = { ...value.result, ...(unchecked && { unchecked }) };
+  const result: VerificationResult = { ...value.result, ...(model && { model }), ...(unchecked && { unchecked }) };
   notice(`${result.states} states in ${seconds.toFixed(1)} s`);
   if (withoutEffect !== undefined && search === compositeSearch) notice(`note: ${withoutEffect}`);
   /** `check` cannot judge the traces of a protocol, because its properties are in its own file. */
@@ -199,11 +213,26 @@ function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): 
   const plan = { draft: draft.name, act, bounds, settings };
   const test = formOfDraft(draft, act);
   const unchecked = draft.written?.unchecked;
-  if (draft.open === undefined) return { plan, test, unchecked, slices: verifying(draft, act, bounds, settings) };
+  const model = modelWords(options.file, act);
+  if (draft.open === undefined)
+    return { plan, test, model, unchecked, slices: verifying(draft, act, bounds, settings) };
   if (bounds.composites === 2 || options.without !== undefined)
     throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
   const oneKindAtATime = isOpen && options.allow === VERIFY_DEFAULTS.allow;
-  return { plan, test, unchecked, slices: verifyingOpenDraft(draft, act, bounds, { ...settings, oneKindAtATime }) };
+  return {
+    plan,
+    test,
+    model,
+    unchecked,
+    slices: verifyingOpenDraft(draft, act, bounds, { ...settings, oneKindAtATime }),
+  };
+}
+
+function modelWords(file: string, { compositeId, children }: Act): string {
+  const document = file === STRICT_EXAMPLE ? 'the built-in example' : `the composite ${compositeId}`;
+  const names = children.map(({ child }) => child);
+  if (names.length === 1) return `${document}, with the child ${names[0]}`;
+  return `${document}, with the children ${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
 function taskSearch({ file, draft: name, inline, liveness, closure }: Settings, limits: Limits): Search {

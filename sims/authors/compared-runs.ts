@@ -45,8 +45,9 @@ export async function compareRuns(
   drafts: Pair<Draft>,
   act: Act,
   stop: () => boolean,
+  scenarios: CompositePlan['scenarios'] = MAIN_SCENARIOS,
 ): Promise<ComparedRuns | undefined> {
-  const plan: CompositePlan = { act, scenarios: MAIN_SCENARIOS, seed: '1' };
+  const plan: CompositePlan = { act, scenarios, seed: '1' };
   const run = (draft: Draft) =>
     runsUntil(runner, new CompositeSystem(draft), plan, BY_RUNS, RUNS, { enough: ENOUGH, stop });
   const seen = await Promise.all([run(drafts[0]), run(drafts[1])]);

@@ -20,6 +20,7 @@ import { partingOf } from '../model-checker/parting.ts';
 import { Rows } from '../model-checker/rows.ts';
 import type { Judged } from '../model-checker/way-timeline.ts';
 import type { SentDraft } from '../system.ts';
+import type { CompositeBounds } from '../systems/composite/model-checked/bounds.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import { type Fallen, judgedIn, type Scene, type SceneOptions, type SceneSetting, searchableIn } from './scenes.ts';
 
@@ -27,6 +28,8 @@ export type Pair<T> = readonly [T, T];
 
 export interface ComparisonOptions {
   readonly children: number;
+  /** Of composites: the faults of one search, in place of one search for each kind of fault. */
+  readonly allowed?: CompositeBounds | undefined;
   /** Limit per setting and draft. */
   readonly mostStates: number;
   readonly stop: () => boolean;
@@ -100,9 +103,9 @@ function verdictOf(id: PropertyId, claimed: boolean, scenes: readonly Scene[]): 
   if (found !== undefined)
     return { verdict: 'violated', claimed, steps: found.fallen.way.length, upTo: null, runs: null };
   const isExercised = scenes.some(({ exercised }) => exercised.includes(id));
-  if (!isExercised) return { verdict: 'not exercised', claimed, steps: null, upTo: null, runs: null };
   const seen = scenes.flatMap(({ upTo }) => upTo ?? []);
-  if (seen.length === 0) return { verdict: 'held', claimed, steps: null, upTo: null, runs: null };
+  if (seen.length === 0)
+    return { verdict: isExercised ? 'held' : 'not exercised', claimed, steps: null, upTo: null, runs: null };
   return { verdict: 'not judged', claimed, steps: null, upTo: Math.min(...seen), runs: null };
 }
 

@@ -11,9 +11,12 @@ import type { FamilyDraft } from '../../model/family/family.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import { judgementFor } from '../../properties/property.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
+import { fairnessOf } from '../systems/composite/fairness.ts';
 import { CALM } from '../systems/composite/model-checked/bounds.ts';
 import { boundsOfSetting, plainAct } from '../systems/composite/model-checked/scene.ts';
-import { SETTINGS } from '../systems/composite/model-checked/settings.ts';
+import { settingsFor } from '../systems/composite/model-checked/settings.ts';
+import { CUT_OFF } from '../systems/composite/model-checked/small-closure.ts';
+import { scenariosWithin } from '../systems/composite/proved/scenarios.ts';
 import { CompositeSystem, sent } from '../systems/composite/system.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import { compareRuns } from './compared-runs.ts';
@@ -27,6 +30,13 @@ import {
 } from './compared-scenes.ts';
 import { compareOpenDrafts } from './open-comparison.ts';
 import { judgedIn } from './scenes.ts';
+
+const WITHOUT_ANSWERS: NamedSetting = {
+  name: 'Theorem 2, with a child that cannot reach the log',
+  judgedBy: 'closure',
+  act: plainAct(CUT_OFF.children),
+  bounds: { ...CALM, ...CUT_OFF.bounds },
+};
 
 /** A draft with its machines as tables, so that they are computed only once for all settings. */
 function closed(draft: Draft): Draft {
@@ -61,11 +71,11 @@ async function compareTuned(
   [a, b]: Pair<Draft>,
   options: ComparisonOptions,
 ): Promise<ComparisonResult | undefined> {
-  const { children } = options;
+  const { children, allowed } = options;
   const drafts = [closed(a), closed(b)] as const;
   const changes = changedTransitions(b, a);
   const settings: readonly NamedSetting[] = [
-    ...SETTINGS.filter(({ when }) => when === undefined || drafts.some(when)).map((setting) => ({
+    ...settingsFor(drafts, allowed).map((setting) => ({
       name: setting.name,
       judgedBy: 'steps' as const,
       act: plainAct(Math.max(children, setting.children ?? 1)),
@@ -75,11 +85,13 @@ async function compareTuned(
       name: 'Theorem 2, at two children',
       judgedBy: 'closure',
       act: plainAct(2),
-      bounds: { ...CALM, coordinatorCrashes: 1 },
+      /** A stop breaks assumption A4. */
+      bounds: allowed === undefined ? { ...CALM, coordinatorCrashes: 1 } : { ...allowed, stops: 0 },
     },
+    ...(allowed === undefined && drafts.some((draft) => fairnessOf(draft).owesNoAnswer) ? [WITHOUT_ANSWERS] : []),
   ];
   const [runs, scenes] = await Promise.all([
-    compareRuns(runner, drafts, plainAct(children), options.stop),
+    compareRuns(runner, drafts, plainAct(children), options.stop, allowed && scenariosWithin(allowed)),
     searchBoth(runner, [sent(drafts[0]), sent(drafts[1])], settings, { ...options, changes }),
   ]);
   if (scenes === undefined || runs === undefined) return undefined;

@@ -1,5 +1,5 @@
 /**
- * The negative controls (registry, section 6.8), N-01 to N-14: correct schedules that must pass. A control is
+ * The negative controls N-01 to N-14: correct schedules that must pass. A control is
  * recognised by a pattern in the trace of generic scenarios. In every run with the pattern, no required property may
  * fail.
  */

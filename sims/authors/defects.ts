@@ -1,7 +1,6 @@
 /**
- * The consequences of the composite draft's printed readings: each ambiguity of the registry whose unsafe reading can
- * be shown by a schedule, with the shortest one and the reading that repairs it. The draft differs from the reference
- * in this one switch.
+ * Each unsafe reading of the composite draft that a schedule shows, with its shortest one and the reading that repairs it.
+ * `runs/review/` says which of them are defects of the text, and which only an implementer could arrive at.
  */
 import type { PropertyId } from '../../properties/property.ts';
 import type { CompositeBounds } from '../systems/composite/model-checked/bounds.ts';

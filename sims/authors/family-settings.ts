@@ -92,3 +92,12 @@ export function usualSagaSettings(): readonly NamedSetting[] {
     ...[...alone, pair].map(closureOf),
   ];
 }
+
+/** The workflows of these settings, each searched once with the given faults. */
+export function sagaSettingsWithin(usual: readonly NamedSetting[], bounds: SagaBounds): readonly NamedSetting[] {
+  const plans = new Set(usual.flatMap((setting) => ('plan' in setting ? [setting.plan] : [])));
+  return [...plans].flatMap((plan): readonly NamedSetting[] => [
+    { name: `${stepsOf(plan)}; the allowed faults`, judgedBy: 'steps', plan, bounds },
+    closureOf(plan),
+  ]);
+}

@@ -1,5 +1,5 @@
 /**
- * Defects of the composite draft's text, for its authors: each is explored again and gets the shortest schedule of
+ * The unsafe readings of the composite draft: each is explored again and gets the shortest schedule of
  * every violation, the reading that repairs it, and a search of the repaired draft within the same bounds.
  */
 
@@ -61,6 +61,9 @@ const TRIALS: readonly Trial[] = [
   UNDECIDED,
 ].toSorted((a, b) => (a.ambiguity < b.ambiguity ? -1 : a.ambiguity > b.ambiguity ? 1 : 0));
 
+/** The text prints these readings, although no switch of their trials says so. */
+const PRINTED_WITHOUT_SWITCH: readonly string[] = ['AMB-03', UNDECIDED.ambiguity];
+
 /** More than any of these searches needs. A search that reaches the limit proves nothing, and the result says so. */
 const MOST_STATES = 2_000_000;
 
@@ -119,7 +122,8 @@ function about({ ambiguity: id, draft, children, bounds, judgedBy: [wrong] }: Tr
     says: row?.tension ?? '',
     draft,
     children,
-    isPrinted: id === UNDECIDED.ambiguity || differs.some((name) => switches[name] === PUBLISHED_SWITCHES[name]),
+    isPrinted:
+      PRINTED_WITHOUT_SWITCH.includes(id) || differs.some((name) => switches[name] === PUBLISHED_SWITCHES[name]),
     changed: mutation?.title ?? null,
     bounds: namedBounds(bounds),
     options: boundOptions(bounds),

@@ -9,7 +9,8 @@ import { OpenCompositeSystem } from '../systems/composite/generic/system.ts';
 import { isSought, verdictIn } from '../systems/composite/generic/verification.ts';
 import { CALM } from '../systems/composite/model-checked/bounds.ts';
 import { boundsOfSetting, plainAct } from '../systems/composite/model-checked/scene.ts';
-import { SETTINGS } from '../systems/composite/model-checked/settings.ts';
+import { settingsFor } from '../systems/composite/model-checked/settings.ts';
+import { whyNotJudged } from '../systems/composite/switch-support.ts';
 import type { ComparisonOptions, Pair } from './compared-scenes.ts';
 import { changeBetween, comparingSystems } from './compared-systems.ts';
 
@@ -21,22 +22,23 @@ interface Setup {
 /** A wrong draft may have endlessly many states that show nothing new. */
 const AMPLE_STATES = 50_000;
 
-function setupsOf(drafts: Pair<Draft>, children: number, onlyOwn: boolean): readonly Setup[] {
+function setupsOf(drafts: Pair<Draft>, { children, allowed }: ComparisonOptions, onlyOwn: boolean): readonly Setup[] {
   const act = plainAct(children);
   const about = { act, mode: 'search', onlyOwn, ownFaults: false } as const;
-  const settings = SETTINGS.filter(
-    (each) =>
-      each.children === undefined &&
-      each.bounds.composites === undefined &&
-      (each.when === undefined || drafts.some(each.when)),
+  const settings = settingsFor(drafts, allowed).filter(
+    (each) => each.children === undefined && each.bounds.composites !== 2,
   );
   const areOwed =
     !onlyOwn || drafts.some(({ open }) => Object.values(open?.properties ?? {}).some(({ kind }) => kind === 'leadsTo'));
   const ownFaults = drafts.some(hasOwnFaults);
+  const ends =
+    allowed === undefined
+      ? endScenes(plainAct(2), ownFaults)
+      : [{ name: 'with the allowed faults', act: plainAct(2), bounds: allowed, ownFaults }];
   return [
     ...settings.map((setting) => ({ name: setting.name, search: { ...about, bounds: boundsOfSetting(setting) } })),
     ...(ownFaults ? [{ name: "the faults of the draft's roles", search: { ...about, bounds: CALM, ownFaults } }] : []),
-    ...(areOwed ? endScenes(plainAct(2), ownFaults) : []).map(({ name, ...scene }) => ({
+    ...(areOwed ? ends : []).map(({ name, ...scene }) => ({
       name: `how it ends, ${name}`,
       search: { ...scene, mode: 'ends', onlyOwn } as const,
     })),
@@ -46,10 +48,11 @@ function setupsOf(drafts: Pair<Draft>, children: number, onlyOwn: boolean): read
 /** `onlyOwn`: the composite's properties are left to the tuned engine. Undefined if the comparison was stopped. */
 export async function compareOpenDrafts(
   drafts: Pair<Draft>,
-  { children, mostStates, stop, progress, pause }: ComparisonOptions,
+  options: ComparisonOptions,
   onlyOwn: boolean,
 ): Promise<ComparisonResult | undefined> {
-  const setups = setupsOf(drafts, children, onlyOwn);
+  const { children, mostStates, stop, progress, pause } = options;
+  const setups = setupsOf(drafts, options, onlyOwn);
   const limits = { mostStates, mostBytes: Number.POSITIVE_INFINITY, symmetry: true, ample: AMPLE_STATES };
   const seen: (Setup & ComparisonResult)[] = [];
   for (const setup of setups) {
@@ -74,7 +77,11 @@ export async function compareOpenDrafts(
       .toSorted((a, b) => (a.steps ?? 0) - (b.steps ?? 0));
     const why = property.id === 'TB' ? NO_CLOCK : 'it is not claimed';
     const none = { verdict: 'not judged', claimed: false, steps: null, upTo: null, runs: null, why } as const;
-    return verdictIn(found, isSought(drafts[side], property)) ?? none;
+    const verdict = verdictIn(found, isSought(drafts[side], property)) ?? none;
+    const beyond = whyNotJudged('generic', drafts[side], property.id);
+    return beyond === undefined || verdict.verdict === 'violated'
+      ? verdict
+      : { ...verdict, verdict: 'not judged', why: beyond };
   };
   const changes = [...new Map(judged.map((each) => [each.id, each])).values()].map((property) => {
     const verdicts = [verdictOf(property, 0), verdictOf(property, 1)] as const;

@@ -19,6 +19,7 @@ import { BOUNDLESS } from '../model-checker/explored.ts';
 import { Rows } from '../model-checker/rows.ts';
 import { explore } from '../model-checker/search.ts';
 import { finished } from '../model-checker/slices.ts';
+import { fairnessOf } from '../systems/composite/fairness.ts';
 import type { CompositeBounds } from '../systems/composite/model-checked/bounds.ts';
 import { BY_STEP } from '../systems/composite/model-checked/observer.ts';
 import { searchableComposite } from '../systems/composite/model-checked/scene.ts';
@@ -78,7 +79,9 @@ export function exploreScene(draft: Draft | FamilyDraft, setting: SceneSetting, 
   const properties = judgedIn(setting);
   if (setting.judgedBy !== 'steps') {
     const [end] = properties as [Property];
-    const closure = finished(closing([searchable], end, mostStates, { ...FAIR, A7: setting.judgedBy === 'closure' }));
+    const asked = { ...FAIR, A7: setting.judgedBy === 'closure' };
+    const fairness = 'act' in setting ? fairnessOf(draft as Draft, asked) : asked;
+    const closure = finished(closing([searchable], end, mostStates, fairness));
     const { verdict, states, tables } = closure;
     return {
       states,

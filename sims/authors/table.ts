@@ -28,11 +28,14 @@ import { lint } from '../../properties/lint/index.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import type { KillResult, MutantResult, MutationRowResult } from '../../properties/results/result.ts';
+import type { Timeline } from '../../properties/results/timeline.ts';
+import { violationTimeline } from '../../properties/timeline.ts';
 import { judgeVectors } from '../../properties/vectors/index.ts';
 import type { Act } from '../composite/act.ts';
 import type { Scenario } from '../composite/scenario.ts';
 import type { SearchOptions } from '../run/added-up.ts';
 import type { CampaignPlan } from '../run/campaign.ts';
+import { cutAt, runTape } from '../run/run.ts';
 import type { RunJobs } from '../run/run-jobs.ts';
 import { type FoundFailure, failingOf, isClean, runsUntil, shortestOf } from '../run/search.ts';
 import type { System } from '../system.ts';
@@ -201,12 +204,25 @@ export async function huntMutant(
   const systems = { mutant: new CompositeSystem(mutant), original: new CompositeSystem(original) };
   const hunt = { mutation: { id, title, clauses: [] }, ...systems, plan, caughtBy: [{ by: property, steps: null }] };
   const { row, found } = await bySimulator(runner, hunt, { ...options, limit });
-  const [{ outcome, run, failure, cleanWithoutMutation }] = row.kills as [KillResult];
+  const [{ outcome, run, failure: summary, cleanWithoutMutation }] = row.kills as [KillResult];
+  const timeline = found[0] && timelineOfKill(systems.mutant, found[0] as FoundFailure<Act, Scenario>);
+  const failure = summary && { ...summary, ...(timeline && { timeline }) };
   const runs = run === null ? row.runs : run + 1;
   return {
     result: { mutation: id, title, draft: mutant.name, property, outcome, runs, atMost, failure, cleanWithoutMutation },
     found,
   };
+}
+
+/** It shows the timers, which a schedule leaves out. It has no point of no return, since that takes a search. */
+function timelineOfKill(system: CompositeSystem, { failure }: FoundFailure<Act, Scenario>): Timeline | undefined {
+  const run = runTape(system, failure.act, failure.scenario, failure.tape);
+  const violation = run.violations.find(({ property }) => property === failure.property);
+  const { properties, judgement } = system;
+  /** Of all that the last step violates, the first property marks the steps, so Theorem 1 does if it is among them. */
+  const together = run.violations.filter(({ at }) => at === violation?.at).map(({ property }) => property);
+  const property = properties.find(({ id }) => together.includes(id));
+  return violation && violationTimeline(cutAt(run, violation), { property, properties, judgement, clock: 'ms' });
 }
 
 export function acceptedDifference(id: string, by: string): string | null {

@@ -2,7 +2,7 @@
 import type { Observation, ObservationOf } from '../../model/observation.ts';
 import { dataText, eventText } from '../../model/system/data.ts';
 import type { Said } from '../../model/system/model.ts';
-import { eventWords } from '../../properties/event-words.ts';
+import { eventWords, timerWords } from '../../properties/event-words.ts';
 import { Memo } from '../../properties/int-tables.ts';
 import type { Recorder } from '../run/recorder.ts';
 import type { CachedClaim, Standings } from './conditions.ts';
@@ -103,9 +103,11 @@ export class Narration {
 
   /** The words of a line: what sets its step off, and then what follows, if anything does. */
   phrasesOf(line: number): readonly string[] {
-    const text = eventWords(this.observation(line, 0, 0, -1));
+    const observation = this.observation(line, 0, 0, -1);
     const length = this.leadLengths.get(line);
-    return length === undefined ? [text] : [text.slice(0, length), text.slice(length + AFTER_LEAD.length)];
+    if (length === undefined || observation.type !== 'stepped') return [eventWords(observation)];
+    const { text } = observation;
+    return [timerWords(text.slice(0, length)), text.slice(length + AFTER_LEAD.length)];
   }
 
   private stepLine(row: Row, by: number): number {

@@ -12,6 +12,8 @@ export interface Fairness {
   readonly isAlone?: true;
   /** No message has to arrive. */
   readonly owesNoMessage?: true;
+  /** A6 ends every outage of the log, but a child may still go without its answers for ever. */
+  readonly owesNoAnswer?: true;
 }
 
 export interface Lasso {
@@ -20,9 +22,11 @@ export interface Lasso {
   readonly loop: readonly Successor[];
 }
 
+const STARTS = 'the coordinator starts';
+
 /** Steps of a coordinator that only A7 requires. */
 export const BY_A7: ReadonlySet<string> = new Set([
-  'the coordinator starts',
+  STARTS,
   'the coordinator starts, second',
   'the coordinator restarts',
   'the coordinator restarts, second',
@@ -68,13 +72,18 @@ export class Liveness {
   lasso(fairness: Fairness): Lasso | undefined {
     const { edges, states } = this.graph;
     const isIn = (state: number) => this.closed[state] === 0 && !(fairness.A6 && this.isLogDown(state));
-    const stays = ({ step }: Edge) => isLeft(step, fairness) && !(fairness.A6 && step.isUnanswered);
+    const isOwedAnswer = ({ child }: Successor) => fairness.A6 && (child === null || fairness.owesNoAnswer !== true);
+    const stays = ({ step }: Edge) => isLeft(step, fairness) && !(step.isUnanswered && isOwedAnswer(step));
     const next = (state: number) => (edges[state] as readonly Edge[]).filter(stays).map(({ to }) => to);
     const components = componentsOf(states.length, next, isIn);
     /** States are numbered breadth first, so the smallest number is the nearest. */
     const nearest = (component: readonly number[]) => component.reduce((least, each) => Math.min(least, each));
     const fair = components.filter((component) => this.isFair(component, fairness, stays));
-    const [first] = fair.toSorted((a, b) => nearest(a) - nearest(b));
+    const inOrder = fair.toSorted((a, b) => nearest(a) - nearest(b));
+    /** A run in which the coordinator never starts has nothing to show, so any other one is preferred. */
+    const hasBegun = (component: readonly number[]): boolean =>
+      !edges[nearest(component)]?.some(({ step }) => step.name === STARTS);
+    const first = inOrder.find(hasBegun) ?? inOrder[0];
     if (first === undefined) return undefined;
     const from = nearest(first);
     return { stem: wayTo(this.graph, from), loop: this.loopIn(new Set(first), from, fairness, stays) };

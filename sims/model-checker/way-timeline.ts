@@ -1,6 +1,7 @@
 /** The timeline of a path that a search has found. It has no clock, so a step is its moment. */
 
 import type { Observation } from '../../model/observation.ts';
+import { neverDecided } from '../../properties/composite/reasons.ts';
 import { withCauses } from '../../properties/derived-causes.ts';
 import { namedTimeline, type PartyNames } from '../../properties/party-names.ts';
 import type { Judgement, Property } from '../../properties/property.ts';
@@ -20,7 +21,12 @@ export interface Judged {
 
 export function wayTimeline(path: Path, way: Way, judged: Judged, property: Property): Timeline {
   const timeline = pathTimeline(path, way, judged, property);
-  return { ...timeline, events: brokenAtLast(timeline.events, timeline.properties.indexOf(property.id)) };
+  const events = brokenAtLast(timeline.events, timeline.properties.indexOf(property.id));
+  /** The way to an endless loop shows that nothing was begun, but not what a party does in that loop. */
+  const isOpenComposite = property.id === 'T2' && way.trace[0]?.type === 'composite.issued';
+  const why = isOpenComposite ? neverDecided(way.trace) : undefined;
+  if (why === undefined) return { ...timeline, events };
+  return { ...timeline, events, reasons: [...(timeline.reasons ?? []), { rule: property.id, ...why }] };
 }
 
 /** `property`: the one that the last observation violates, if it does. */

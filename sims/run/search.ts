@@ -139,7 +139,7 @@ function propertyResults<Act>(
       };
     const violations = total.violations[index] ?? 0;
     const exercised = total.exercised[index] ?? 0;
-    const unjudged = total.unjudged[index] ?? 0;
+    const unjudged = system.cannotPass?.(property) === true ? total.runs : (total.unjudged[index] ?? 0);
     const verdict = propertyVerdict({ violations, exercised, unjudged }, minimum);
     const owed = verdict !== 'not exercised' || system.canComeUp(property, act);
     const required = system.isRequired(property) && owed;

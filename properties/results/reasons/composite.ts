@@ -15,5 +15,6 @@ export const COMPOSITE_REASONS = {
   'composite/waits-on-empty-log': ['child'],
   'composite/stays-in-hold': ['child'],
   'composite/promise-repeated': ['child'],
+  'composite/never-decided': [],
   'composite/promise-left-open': ['child'],
 } as const;

@@ -43,6 +43,8 @@ export const COMPOSITE_ADVICE: readonly Advice[] = [
   advice('TB', null, 'let every wait end within its bound: by a timer that survives a restart and leads to a decision, and behind no other composite'),
   because('composite/promise-left-open', 'nothing leads {child} from its promise to the log and on to a post or release',
     'give every promise a timer of ttlMs; when it fires, read the log, write ABORT if it is empty, and post or release until that is confirmed'),
+  because('composite/never-decided', 'only a prepared child has a timer, so no party is left to write ABORT',
+    'let the coordinator or a successor decide in the end (assumption A7), or let a sweeper write ABORT'),
   advice('T2 CEF-THM-T2', 'no party drives the transaction to its end', 'let a waiting child read the log and write ABORT if it is empty, and retry every post and release until it is confirmed'),
   advice('SYSTEM-PROGRESS', 'a transaction without faults did not go through', 'look in the logs of the programs for the first refusal or error, and check their addresses and keys'),
 ];

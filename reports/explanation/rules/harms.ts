@@ -134,6 +134,7 @@ export const HARMS: readonly Harm[] = [
   harm('CEF-COO-07 CEF-COO-25 CEF-COD-04', 'a caller is told the wrong reason why its transaction failed'),
   harm('CEF-TIM-03', 'money stays reserved although the transaction was aborted'),
   harmFor('CEF-BND-01', ['sink/timer-early', 'sink/timer-early-after-slow-prepare', 'sink/aborted-on-occasion'], 'a reservation was given up before its time, which aborts a good transaction'),
+  harmFor('T2', 'composite/never-decided', 'no decision is ever written: the coordinator stops before any child has prepared'),
   harm('CEF-HLD-01 CEF-HLD-04 CEF-HLD-06 CEF-BND-01 CEF-TIM-01 CEF-TIM-09 CEF-TIM-04 CEF-TIM-05 CEF-TIM-06 CEF-TIM-07 CEF-THM-T2 T2 TB CLOSE', 'money stays reserved, and the transaction does not end in time'),
   harm('SAGA-CLOSE SAGA-26 SAGA-56', 'a saga hangs half done'),
   harm('CONTRACT-END', 'a saga was given up without a reason, or its end does not hold'),

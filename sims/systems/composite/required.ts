@@ -20,7 +20,10 @@ export const isLeftOut = (property: Property, draft: Judged): boolean =>
 /** Why a property is not required of a draft. */
 export function whyNotClaimed(property: Property, draft: Judged): string {
   if (isLeftOut(property, draft)) return `not claimed: this draft does not claim ${claimOf(property.id)}`;
-  return `not claimed by this draft: ${property.assumptions.join(', ')}`;
+  const lacking = assumptionsUnder(property, draft).filter(
+    (each) => each !== 'not claimed' && !isMade(each, draft.switches),
+  );
+  return `not claimed by this draft: it needs the assumption ${lacking.map((each) => `"${each}"`).join(' and ')}`;
 }
 
 /** Whether an act is large enough to exercise a property. */

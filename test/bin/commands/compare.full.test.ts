@@ -50,8 +50,9 @@ describe('finality compare', () => {
     draft('reread');
     const { status, stdout } = finality('compare', './mine.json@HEAD', './mine.json', '--most-states', '300');
     expect(stdout).toMatch(/^reference\+decision_trust=relay and reference: 2 children/);
-    expect(stdout).toMatch(/I2 +violated in 5 steps \(not claimed\) +passed for \d+ steps? +repaired/);
-    expect(stdout).toMatch(/^Incomplete +\d+ settings stopped at --max-states, with every schedule of up to/m);
+    expect(stdout).toMatch(/I2 +violated in 5 steps \(not claimed\) +undecided +undecided/);
+    expect(stdout).toMatch(/^Incomplete +\d+ of \d+ searches did not finish/m);
+    expect(stdout).toMatch(/^Undecided +\d+ properties\. The search stopped at --max-states\.$/m);
     expect(status).toBe(2);
     expect(finality('draft', 'show', './mine.json@HEAD~7').status).toBe(65);
   });

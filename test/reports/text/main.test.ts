@@ -5,6 +5,8 @@ import type { MainResult } from '../../../properties/results/result.ts';
 import { PLAIN } from '../../../reports/paint.ts';
 import { mainText } from '../../../reports/text/main.ts';
 import { exitCode } from '../../../runs/exit-code.ts';
+import { runOf } from '../../../runs/review/evidence.ts';
+import { LOST_ABORT } from '../../../runs/review/issues.ts';
 import { CAMPAIGN, MAIN, MUTANTS } from '../sample.ts';
 
 const withProof = (verdict: ProvedProperty['verdict']): MainResult => ({
@@ -35,4 +37,13 @@ test.each([
   expect(exitCode({ kind: 'main', result })).toBe(code);
   expect(text).toMatch(new RegExp(`^${label} .*GATE-RELEASE`));
   expect(text).not.toContain('planted bugs were caught');
+});
+
+test("the draft's defect is shown as it was found, and the job fails if it was not", async () => {
+  const defect = await runOf(LOST_ABORT);
+  expect(mainText({ ...withProof('proved'), defect }, PLAIN)).toMatch(
+    /book writes ABORT: lost, the log holds ABORT\n.*book POSTS/,
+  );
+  const missed = await runOf({ ...LOST_ABORT, options: { ...LOST_ABORT.options, ...LOST_ABORT.repair } });
+  expect(exitCode({ kind: 'main', result: { ...withProof('proved'), defect: missed } })).toBe(1);
 });

@@ -1,4 +1,4 @@
-/** The negative controls of the registry (section 6.8): correct schedules that no property may flag. */
+/** The negative controls: correct schedules that no property may flag. */
 import { describe, expect, it } from 'vitest';
 import { CONTROLS } from '../../../model/registry/index.ts';
 import {

@@ -2,7 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
+import { packaged } from '../../../io/package-files.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
+import { ISSUES } from '../../../runs/review/issues.ts';
 import { folder } from '../../bin/folder.ts';
 
 const { finality, remove } = folder();
@@ -14,9 +16,37 @@ test('the command prints docs/generated/findings.md', () => {
   expect(out).toBe(readFileSync(new URL('../../../docs/generated/findings.md', import.meta.url), 'utf8'));
 });
 
-test('the published draft with all the repairs of that page has a proof of closure', async () => {
+test('the published draft with all the repairs of that page has proofs of both theorems', async () => {
   const page = readFileSync(new URL('../../../docs/generated/findings.md', import.meta.url), 'utf8');
   const [, draft = ''] = /^finality prove --draft (published\S+)$/m.exec(page) ?? [];
   expect(draft).toContain('+commit_guard=log_checks_votes+');
-  expect((await proofOf(['T2'], { draft })).properties).toMatchObject([{ property: 'T2', verdict: 'proved' }]);
+  expect((await proofOf(['T1', 'T2'], { draft })).properties).toMatchObject([
+    { property: 'T1', verdict: 'proved' },
+    { property: 'T2', verdict: 'proved' },
+  ]);
 });
+
+const PAGE = readFileSync(packaged('docs/generated/findings.md'), 'utf8');
+const RUNS = [...PAGE.matchAll(/```sh\nfinality (verify .*)\n```\n\n```text\n([^`]+)```/g)];
+const REPAIRS = [...PAGE.matchAll(/`finality (verify [^`]+)` finds no such run in ([\d,]+) states/g)];
+const SEARCHES = ISSUES.flatMap(({ search, timed }) => (timed === undefined ? [search] : [search, timed]));
+const argumentsOf = (command = ''): readonly string[] =>
+  command.split(' ').map((word) => (word.startsWith('examples/') ? packaged(word) : word));
+
+test('each search of the review has a run and a repair on the page, and the page has no other', () => {
+  expect([RUNS.length, REPAIRS.length]).toEqual([SEARCHES.length, SEARCHES.length]);
+  expect(PAGE.match(/finality verify/g)?.length).toBe(2 * SEARCHES.length);
+});
+
+test.each(RUNS.map(([, command, run]) => [command, run]))('finality %s prints the run beside it', (command, run) => {
+  expect(finality(argumentsOf(command)).out).toContain(run);
+});
+
+test.each(REPAIRS.map(([, command, states], index) => [command, states, index] as const))(
+  'finality %s passes the repaired property',
+  (command, states, index) => {
+    const { out } = finality([...argumentsOf(command), '--verbose']);
+    expect(out).toMatch(new RegExp(`^ +${SEARCHES[index]?.property} +passed`, 'm'));
+    expect(out).toMatch(new RegExp(`^States +${states}, `, 'm'));
+  },
+);

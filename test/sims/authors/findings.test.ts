@@ -82,25 +82,20 @@ it('what two readings violate together is new only where neither does alone', as
   expect(one?.neighbours.found).toEqual([]);
 });
 
-it('docs/generated/findings.md has every defect, with as many steps as its search is held to', () => {
+it('docs/generated/findings.md places every reading, as an issue or as a pitfall', () => {
   const page = readFileSync(new URL('../../../docs/generated/findings.md', import.meta.url), 'utf8');
-  for (const { ambiguity, draft, falls } of DEFECTS) {
-    const steps = Object.entries(falls).map(([id, count]) => `${id} ${count}`);
-    const row = page
-      .split('\n')
-      .find((line) => line.startsWith(`| ${ambiguity} | \`${draft}\` | ${steps.join(', ')} |`));
-    expect(row, draft).toMatch(/\| passed \|$/);
-  }
+  const isPlaced = (id: string) => new RegExp(`^(### .* \\(${id}\\)|\\| ${id} \\|.* passed \\|)$`, 'm').test(page);
+  expect(DEFECTS.filter(({ ambiguity }) => !isPlaced(ambiguity))).toEqual([]);
+  expect(page).not.toContain('Not confirmed');
 });
 
 it.each([
-  ['AMB-03', 'POSTS'],
-  ['AMB-14', 'the log holds COMMIT from now on'],
-  ['AMB-21', 'POSTS'],
-])('each counterexample of %s in docs/generated/findings.md shows the step that breaks its rule', (ambiguity, step) => {
+  ['AMB-03', /writes ABORT: lost, the log holds ABORT\n.*POSTS/],
+  ['AMB-05', /REJECTED \(ACT_REFUSED\).*POSTS/s],
+  ['AMB-07', /coordinator CRASHES/],
+  ['AMB-14', /tries to write COMMIT\n.*revoked\n.*log records COMMIT/],
+  ['AMB-22', /another list of children/],
+])('the run of %s in docs/generated/findings.md shows what its issue is about', (ambiguity, steps) => {
   const page = readFileSync(new URL('../../../docs/generated/findings.md', import.meta.url), 'utf8');
-  const section = page.split('\n## ').find((each) => each.startsWith(ambiguity)) ?? '';
-  const schedules = section.match(/```text\n[^`]+```/g) ?? [];
-  expect(schedules.length).toBeGreaterThan(0);
-  for (const schedule of schedules) expect(schedule).toContain(step);
+  expect(/```text\n[^`]+/.exec(page.slice(page.indexOf(`(${ambiguity})\n`)))?.[0]).toMatch(steps);
 });

@@ -93,7 +93,7 @@ describe('timers', () => {
     const { result, walks = [] } = verified(stopped);
     const texts = result.failures[0]?.timeline?.events.map(({ text }) => text).join('\n');
     expect(texts).toMatch(
-      /CRASHES for good\n.*FOR EVER\ntimes out \(500 ms of asking\).*\nThis never ends, and served is still owed/,
+      /CRASHES for good\n.*FOR EVER\ntimer "500 ms of asking" expires.*\nThis never ends, and served is still owed/,
     );
     const verdictUnder = (definition: object) =>
       walks.map((saved) => replayedOpenWalk(systemOf(definition), saved).result.verdict);

@@ -123,11 +123,15 @@ export class Happenings {
   }
 
   /** `parties`: those at which it can happen; for the operator, the children that it can be about. */
-  spontaneous(each: Spontaneous, parties: readonly { readonly id: string; readonly group?: Group }[]): void {
+  spontaneous(
+    each: Spontaneous,
+    parties: readonly { readonly id: string; readonly group?: Group }[],
+    timing: { readonly when?: Condition; readonly after?: number } = {},
+  ): void {
     const { name, at, event, eventOnceRevoked, effect, budget: fault, of } = each;
     const what = { ...(event && { event }), ...(eventOnceRevoked && { eventOnceRevoked }), ...(effect && { effect }) };
     const isBack = effect === 'restart' || effect === 'log up';
-    const more = { fault, when: this.conditionOf(each), ...(isBack && { after: this.times.outage }) };
+    const more = { fault, when: this.conditionOf(each), ...(isBack && { after: this.times.outage }), ...timing };
     if (at === 'log' || effect === 'revoke composite') this.add(LOG, name, { type: '$happen', what }, more);
     else
       for (const { id, group } of parties) {

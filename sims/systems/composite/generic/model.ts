@@ -19,7 +19,7 @@ import { MAIN_SCENARIOS, type Scenario } from '../../../composite/scenario.ts';
 import type { Judging } from '../../../generic-engine/judging.ts';
 import { type Caller, isEdited, type Kind } from '../../../model-checker/assembly.ts';
 import { timingOf } from '../../../simulator/timing.ts';
-import { compositeRules, tellsRetriesApart } from '../model-checked/assembly.ts';
+import { compositeRules, hasOperator, SWEEP, tellsRetriesApart } from '../model-checked/assembly.ts';
 import { CALM, type CompositeBounds } from '../model-checked/bounds.ts';
 import { isLeftOut, isRequired, whyNotClaimed } from '../required.ts';
 import { AddedRoles } from './added-roles.ts';
@@ -50,10 +50,11 @@ function hasVoted(child: PartyView): boolean {
   return promise === 'ended' ? tags.has(PROMISED) : promise !== 'none';
 }
 
+const isDecided: Condition = ({ log = [] }) => log.some((each) => (each as PartyView & LogFacts).wasDecided);
+
 /** Whether a child has promised or the log holds a decision. Before that, a coordinator must come back (A7). */
-const isStarted: Condition = ({ child = [], log = [] }) =>
-  child.some((each) => ['kept', 'ended'].includes(factsOfParty(each).promise)) ||
-  log.some((each) => (each as PartyView & LogFacts).wasDecided);
+const isStarted: Condition = (world) =>
+  (world.child ?? []).some((each) => ['kept', 'ended'].includes(factsOfParty(each).promise)) || isDecided(world);
 
 /** As Theorem 2 and CLOSE do, a `leadsTo` of the draft assumes that no child is stopped, and that a coordinator comes back. */
 function excused(claim: Claim): Claim {
@@ -76,6 +77,7 @@ class Composition {
   private readonly added: AddedRoles;
   private readonly happenings: Happenings;
   private readonly durations: Float64Array;
+  private readonly sweepsAfter: number;
   private readonly steps = new Map<ChartName, Steps>();
   private readonly inboxes = new Map<string, Inbox>();
   private readonly futures = new Map<string, Futures>();
@@ -98,11 +100,12 @@ class Composition {
       group: groupOf(child),
     }));
     const children = this.children.map(({ id }) => id);
-    const operators = bounds.operatorActs > 0 ? ['operator'] : [];
+    const operators = hasOperator(draft, bounds) ? ['operator'] : [];
     const callers = [...this.heads, ...children, ...operators];
     this.added = new AddedRoles(draft.open, { head: this.heads, child: children }, callers);
     const timing = timingOf(act, MAIN_SCENARIOS[0] as Scenario, draft.written?.timers);
     this.durations = timing.durations;
+    this.sweepsAfter = timing.heal + timing.longest;
     const least = leastOf(parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }, preparing);
     const isEnough: Condition = ({ child = [] }) => child.slice(0, preparing).filter(hasVoted).length >= least;
     this.happenings = new Happenings(this.assembly, { soon: timing.base, outage: 3 * timing.retry }, isEnough);
@@ -117,7 +120,7 @@ class Composition {
         children.map((_child, place) => this.party('leg', this.legOf(head, place), { head, place })),
       ),
       ...children.map(({ id, chart }, place) => this.party(chart, id, { place })),
-      ...(setting.bounds.operatorActs > 0 || open !== undefined ? [this.party('operator', 'operator', {})] : []),
+      ...(hasOperator(draft, setting.bounds) || open !== undefined ? [this.party('operator', 'operator', {})] : []),
       { id: LOG, role: 'log', behaviour: new LogParty(this.stepsOf('log'), assembly.asked, heads), speaks: true },
     ];
     for (const kind of ['head', 'child'] as const) happenings.strays(kind, this.accessesOf(kind));
@@ -133,6 +136,8 @@ class Composition {
           : each.at === 'leg'
             ? legs
             : children,
+        /** A run ends only if the sweeper comes to rest. */
+        each.name === SWEEP.name ? { when: (world) => !isDecided(world), after: this.sweepsAfter } : {},
       );
     }
     if (this.mayStayAway)
@@ -141,7 +146,7 @@ class Composition {
           head,
           'the coordinator stays away',
           { type: '$mark', mark: 'gone' },
-          { fault: 'coordinator gone', when: isStarted },
+          { fault: 'coordinator gone', when: draft.switches.A7 === 'on' ? isStarted : undefined },
         );
     const cast = this.added.cast(happenings.faults, setting.ownFaults ?? true, keepsOrder);
     const { order = 'none', loses = true, repeats = true, capacity = usualCapacity(order) } = open?.network ?? {};
@@ -251,7 +256,7 @@ class Composition {
       ...inbox.events,
       ...types.map((type) => ({ type })),
       ...this.assembly.spontaneous.flatMap(({ at, event }) => (at === kind && event !== undefined ? [event] : [])),
-      ...(kind === 'child' && this.setting.bounds.operatorActs > 0 ? this.messagesOf('operator') : []),
+      ...(kind === 'child' && hasOperator(this.draft, this.setting.bounds) ? this.messagesOf('operator') : []),
     ];
     this.futures.set(key, this.stepsOf(name).futures(possible));
     return this.futures.get(key);

@@ -20,6 +20,7 @@ import { timingOf } from '../../../simulator/timing.ts';
 import type { CampaignFault, System } from '../../../system.ts';
 import { CALM, type CompositeBounds } from '../model-checked/bounds.ts';
 import { canComeUp, isLeftOut, isRequired } from '../required.ts';
+import { whyNotJudged } from '../switch-support.ts';
 import { compositeJudging, compositeModel, type Setting } from './model.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/open-composite-failure', version: 1 } as const;
@@ -103,6 +104,10 @@ export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implemen
 
   override isLeftOut(property: Property): boolean {
     return property.id === 'TB' || isLeftOut(property, this.draft);
+  }
+
+  cannotPass({ id }: Property): boolean {
+    return whyNotJudged('generic', this.draft, id) !== undefined;
   }
 
   override canComeUp(property: Property, act: Act): boolean {

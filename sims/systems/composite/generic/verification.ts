@@ -22,6 +22,7 @@ import type { SeenInRuns } from '../model-checked/seeded-runs.ts';
 import { SMALL_SCENES } from '../model-checked/small-closure.ts';
 import { type VerificationOptions, verifying } from '../model-checked/verification.ts';
 import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../required.ts';
+import { whyNotJudged } from '../switch-support.ts';
 import { NO_CLOCK } from './model.ts';
 import { endScenes, hasOwnFaults, type OpenSearch, searching } from './searches.ts';
 import { OpenCompositeSystem, scenariosFor } from './system.ts';
@@ -213,6 +214,8 @@ function verdictOf(
   if (searched?.verdict === 'violated') return searched;
   if (violated.has(id)) return said('violated', true, `falls in ${runs} seeded runs`);
   if (searched === undefined) return said('not judged', false, NO_CLOSURE);
+  const beyond = whyNotJudged('generic', draft, id);
+  if (beyond !== undefined) return said('not judged', true, beyond);
   if (searched.verdict !== 'not exercised') return searched;
   if (isSeen) return said('held', true, `in ${runs} seeded runs`);
   const excuse = canComeUp(property, act)

@@ -41,6 +41,18 @@ export const promiseTags = ({ written }: Draft): readonly string[] =>
 
 const type = (name: string, more: object = {}): EventObject => ({ type: name, ...more }) as EventObject;
 
+export const hasSweeper = ({ rules }: Draft): boolean => rules.abortWriters === 'and_sweeper';
+
+export const hasOperator = (draft: Draft, bounds: CompositeBounds): boolean =>
+  bounds.operatorActs > 0 || hasSweeper(draft);
+
+/** The sweeper is an operator that tries to abort every composite. That is no fault and has no budget, so fairness owes it. */
+export const SWEEP: Spontaneous = {
+  name: 'the sweeper asks for ABORT',
+  at: 'operator',
+  event: type('INTERVENE', { act: 'abort' }),
+};
+
 export function compositeAssembly(
   draft: Draft,
   act: Act,
@@ -54,7 +66,7 @@ export function compositeAssembly(
     leg: machineOf(draft, 'leg'),
     child: machineOf(draft, 'child'),
     log: machineOf(draft, 'log'),
-    ...(bounds.operatorActs > 0 ? { operator: machineOf(draft, 'operator') } : {}),
+    ...(hasOperator(draft, bounds) ? { operator: machineOf(draft, 'operator') } : {}),
   };
 }
 
@@ -287,6 +299,7 @@ function spontaneousOf(draft: Draft, act: Act, bounds: CompositeBounds): readonl
       when: ENOUGH,
       budget: 'operator acts',
     },
+    { ...SWEEP, only: hasSweeper(draft) },
     { name: 'child loses its patience', at: 'child', event: type('IMPATIENT'), budget: 'impatience' },
     { name: 'child is told to undo through its handle', at: 'child', event: type('UNDO'), budget: 'attacks' },
     { name: 'the pending effect of child is changed', at: 'child', event: type('EFFECT.changed'), budget: 'attacks' },

@@ -3,6 +3,7 @@
  * is small, so all of them together cost less than one search in which everything may happen.
  */
 import type { Draft } from '../../../../model/composite/draft.ts';
+import { allowedText } from './allowances.ts';
 import type { CompositeBounds } from './bounds.ts';
 
 export interface Setting {
@@ -43,3 +44,11 @@ export const SETTINGS: readonly Setting[] = [
   },
   { name: 'two acts of a rogue', bounds: { rogueActs: 2 }, when: ({ rules }) => rules.coordinator === 'rogue' },
 ];
+
+/** The settings in which these drafts are compared: the user's own, or else each one that can affect them. */
+export function settingsFor(drafts: readonly Draft[], allowed: CompositeBounds | undefined): readonly Setting[] {
+  if (allowed === undefined) return SETTINGS.filter(({ when }) => when === undefined || drafts.some(when));
+  /** A second composite is no fault, so `--allow` does not rule it out. */
+  const beside = settingsFor(drafts, undefined).filter(({ bounds }) => bounds.composites === 2);
+  return [{ name: `--allow ${allowedText(allowed)}`, bounds: allowed }, ...beside];
+}

@@ -8,6 +8,7 @@ import { property } from '../../../../properties/registry.ts';
 import { type Act, groupOf, withChildren } from '../../../composite/act.ts';
 import { type Closure, closing } from '../../../model-checker/closure.ts';
 import type { Slices } from '../../../model-checker/slices.ts';
+import { fairnessOf } from '../fairness.ts';
 import { CALM, type CompositeBounds } from './bounds.ts';
 import { searchableComposite } from './scene.ts';
 
@@ -19,6 +20,9 @@ const SCENES: readonly { readonly children: number; readonly bounds: Partial<Com
   { children: 2, bounds: { ...COMMON, childCrashes: 1 } },
   { children: 1, bounds: { ...COMMON, coordinatorCrashes: 1, childCrashes: 1, logOutages: 1, losses: 1 } },
 ];
+
+/** A party that cannot reach the log while others can. That ends, unless the draft assumes A6 only of the log as a whole. */
+export const CUT_OFF = { children: 1, bounds: { unreachable: true } } as const;
 
 const MOST_STATES = 60_000;
 
@@ -36,8 +40,9 @@ export function smaller(act: Act, preparing: number): Act {
 
 /** Ends with the first scene that does not close. */
 export function closingSmall(draft: Draft, act: Act, mostStates = MOST_STATES): Slices<Closure> {
-  const scenes = SCENES.map(({ children, bounds }) =>
+  const fairness = fairnessOf(draft);
+  const scenes = [...SCENES, ...(fairness.owesNoAnswer === true ? [CUT_OFF] : [])].map(({ children, bounds }) =>
     searchableComposite(draft, smaller(act, children), { ...CALM, ...bounds }),
   );
-  return closing(scenes, property('T2'), Math.min(mostStates, MOST_STATES));
+  return closing(scenes, property('T2'), Math.min(mostStates, MOST_STATES), fairness);
 }

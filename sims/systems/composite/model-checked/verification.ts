@@ -22,6 +22,7 @@ import { exploring } from '../../../model-checker/search.ts';
 import { counting, type Slices } from '../../../model-checker/slices.ts';
 import { failuresOfClosure, searchResult, shortestWays } from '../../../model-checker/verification.ts';
 import { failureOf, type Verified } from '../../../model-checker/verified.ts';
+import { fairnessOf } from '../fairness.ts';
 import { isLeftOut, isRequired } from '../required.ts';
 import { CompositeSystem } from '../system.ts';
 import { allowedNames } from './allowances.ts';
@@ -140,7 +141,12 @@ function* closureOf(
   if (closure.kind === 'small')
     return isRequired(property('T2'), draft) ? yield* closingSmall(draft, act, mostStates) : undefined;
   const limit = Math.min(mostGraphStates, mostStates);
-  return yield* closing([searchableComposite(draft, act, bounds)], property('T2'), limit, closure.fairness);
+  return yield* closing(
+    [searchableComposite(draft, act, bounds)],
+    property('T2'),
+    limit,
+    fairnessOf(draft, closure.fairness),
+  );
 }
 
 /** The shortest schedule in registry steps, or the known one if the second search ends early. */

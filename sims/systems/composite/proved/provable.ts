@@ -20,8 +20,9 @@ import { crossCheckOf } from '../../../prover/cross-check.ts';
 import type { Claim, Problem } from '../../../prover/problem.ts';
 import type { Provable } from '../../../prover/proving.ts';
 import { statePaths } from '../../../prover/view-words.ts';
+import { fairnessOf } from '../fairness.ts';
 import { allowedNames } from '../model-checked/allowances.ts';
-import { compositeAssembly } from '../model-checked/assembly.ts';
+import { compositeAssembly, hasSweeper } from '../model-checked/assembly.ts';
 import type { CompositeBounds } from '../model-checked/bounds.ts';
 import { plainAct } from '../model-checked/scene.ts';
 import { mixesComposites } from '../model-checked/settings.ts';
@@ -62,6 +63,7 @@ export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): rea
   /** That no two replies under way both say "won" is about two children. */
   const claimed = (ids: readonly PropertyId[]): readonly Property[] =>
     ids.map(property).filter((each) => isRequired(each, draft) && !(each.id === 'A3' && bounds.logAccess === 'split'));
+  const fairness = fairnessOf(draft);
   /** Under mitigation, closure counts the children that have posted. */
   const closes = isRequired(property('T2'), draft) && draft.switches.profile === 'strict';
   return [
@@ -74,8 +76,8 @@ export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): rea
             ghost: GHOST,
             goal: {
               ...claim('T2'),
-              owesAnswers: draft.switches.A6_scope !== 'global',
-              ...(draft.switches.A7 !== 'off' && { isStarted: isStarted as Claim['holds'] }),
+              owesAnswers: fairness.owesNoAnswer !== true,
+              ...(fairness.A7 && { isStarted: isStarted as Claim['holds'] }),
             },
           },
         ]
@@ -122,6 +124,7 @@ export function provableComposite(draft: Draft, like: Act, faults: readonly Comp
         ? ['T1 and NoSplit say nothing once an operator has acted by hand.']
         : []),
       `T2 also needs that faults end, no child is stopped by law (A4), children restart and timers fire (A5), ${draft.switches.A7 === 'off' ? 'and the log answers (A6)' : 'the log answers (A6), and a coordinator runs until a child has promised (A7)'}.`,
+      ...(hasSweeper(draft) ? ['The sweeper goes on trying to write ABORT until the log holds a decision.'] : []),
     ],
     settings: faults.map((bounds) => ({ name: faultsText(bounds), problems: problemsOf(draft, act, bounds) })),
     ...(mixesComposites(draft) && {

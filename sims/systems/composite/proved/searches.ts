@@ -1,8 +1,8 @@
 /** The bounded searches for a counterexample, in rounds of growing size. None has a fault that the proof leaves out. */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type Act, resized, withChildren } from '../../../composite/act.ts';
-import { FAIR } from '../../../model-checker/closure.ts';
 import type { BoundedSearch } from '../../../prover/refutation.ts';
+import { fairnessOf } from '../fairness.ts';
 import { boundOptions } from '../model-checked/allowances.ts';
 import { CALM, type CompositeBounds } from '../model-checked/bounds.ts';
 import { boundsOfSetting, searchableComposite } from '../model-checked/scene.ts';
@@ -17,7 +17,7 @@ export function searchesFor(
   act: Act,
   faults: readonly CompositeBounds[],
 ): readonly (readonly BoundedSearch[])[] {
-  const fairness = { ...FAIR, A7: draft.switches.A7 !== 'off' };
+  const fairness = fairnessOf(draft);
   const seen = new Set<string>();
   const searches = (children: number, all: readonly CompositeBounds[], hasOptional = false): readonly BoundedSearch[] =>
     all.flatMap((bounds) => {

@@ -1,0 +1,34 @@
+/** A violation that does not count, because the draft or the command has dropped an assumption, with its run. */
+import type { Check, Evidence } from '../check.ts';
+import { explain } from '../explanation/index.ts';
+import type { Paint } from '../paint.ts';
+import { warningLines } from './failure.ts';
+
+const TITLES: ReadonlyMap<string, string> = new Map([
+  ['T1', 'Theorem 1 (safety)'],
+  ['T2', 'Theorem 2 (closure)'],
+]);
+
+/** Without --verbose. */
+const MAX_RUNS = 3;
+
+/** The worst harm comes first. `excuseOf`: why a property is not required, if that is known. */
+export function excusedLines(
+  checks: readonly Check[],
+  excuseOf: (property: string) => string | null | undefined,
+  paint: Paint,
+  isVerbose: boolean,
+): readonly string[] {
+  const worstFirst = checks
+    .filter(({ required, verdict }) => !required && verdict === 'violated')
+    .flatMap(({ shows }) => shows.slice(0, 1))
+    .toSorted((a, b) => explain(a).rank - explain(b).rank);
+  const headline = ({ label }: Evidence): string =>
+    `${TITLES.get(label) ?? label} fails in this run, but is ${excuseOf(label) ?? 'not claimed by this draft'}`;
+  const shown = isVerbose ? worstFirst : worstFirst.slice(0, MAX_RUNS);
+  const hidden = worstFirst.slice(shown.length).map(({ label }) => label);
+  return [
+    ...shown.flatMap((evidence) => [...warningLines(headline(evidence), explain(evidence), paint, isVerbose), '']),
+    ...(hidden.length === 0 ? [] : [`         --verbose also shows the runs of ${hidden.join(', ')}`, '']),
+  ];
+}

@@ -1,0 +1,52 @@
+/** Runs the commands of the review. A command and its run are made from the same options, so they cannot drift apart. */
+import type { ReviewEvidence } from '../../properties/results/findings.ts';
+import type { VerificationResult } from '../../properties/results/result.ts';
+import { packaged, STRICT_EXAMPLE } from '../inputs/examples.ts';
+import { type VerifyOptions, verificationOf } from '../library/verify.ts';
+
+export interface Search {
+  /** The property that is violated, and that the repair restores. */
+  readonly property: string;
+  /** A system among the examples. Without it, the built-in composite is searched. */
+  readonly file?: string;
+  readonly options: VerifyOptions;
+  /** The options that the repair replaces. */
+  readonly repair: VerifyOptions;
+}
+
+/** Seeded runs are left out, since they have other faults than the search. */
+const optionsOf = ({ file, options }: Search): VerifyOptions =>
+  file === undefined ? { ...options, children: options.children ?? 2, runs: 0 } : options;
+
+function flagsOf([option, value]: readonly [string, unknown]): readonly string[] {
+  const flag = option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  if (typeof value === 'boolean') return [value ? `--${flag}` : `--no-${flag}`];
+  if (typeof value === 'object') return Object.entries(value ?? {}).map(([name, each]) => `--${flag} ${name}=${each}`);
+  return [`--${flag} ${value}`];
+}
+
+const commandOf = (search: Search): string =>
+  ['finality verify', search.file ?? [], ...Object.entries(optionsOf(search)).map(flagsOf)].flat().join(' ');
+
+/** Only the search's own property is read, so closure is judged only where that is asked for. */
+function resultOf(search: Search): Promise<VerificationResult> {
+  const file = search.file === undefined ? STRICT_EXAMPLE : packaged(search.file);
+  return verificationOf(file, { ...optionsOf(search), closure: search.options.liveness === true });
+}
+
+export async function runOf(search: Search): Promise<Pick<ReviewEvidence, 'command' | 'run'>> {
+  const command = commandOf(search);
+  const found = (await resultOf(search)).failures.find(({ property }) => property === search.property);
+  if (found === undefined) return { command, run: null };
+  /** The name of a system, and so the id of its failure, has the path at which the package is installed. */
+  const portable = search.file === undefined ? {} : { id: search.property, draft: search.file };
+  return { command, run: { ...found, ...portable, replay: command } };
+}
+
+export async function evidenceOf(search: Search): Promise<ReviewEvidence> {
+  const repaired = { ...search, options: { ...search.options, ...search.repair } };
+  const { properties, states } = await resultOf(repaired);
+  const verdict = properties.find(({ property }) => property === search.property)?.verdict;
+  const repair = verdict === 'held' || verdict === 'violated' ? verdict : 'not judged';
+  return { ...(await runOf(search)), repairCommand: commandOf(repaired), repair, states };
+}
