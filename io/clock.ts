@@ -2,7 +2,8 @@
  * The time of a trial, in ms since its zero. The harness drives it if the implementation takes its time from
  * `clock.advance`; otherwise it is real time. In real time promises are short, and answers may be a little late.
  */
-import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { monitorEventLoopDelay, performance } from 'node:perf_hooks';
+import { clearTimeout, setImmediate, setTimeout } from './timers.ts';
 
 /** Real ms, with their fractions. */
 export const preciseTime = (): number => performance.now();

@@ -10,6 +10,7 @@ import type {
 import type { TraceViolation } from '../properties/results/trace-result.ts';
 import { counted, grouped, oneLine } from './characters.ts';
 import type { Evidence } from './check.ts';
+import { regressionTest } from './regression-test.ts';
 
 export function evidenceOfFailure(failure: FailureSummary): Evidence {
   const { id, property, rule, clauses, draft, scenario, run, seen, schedule, replay, timeline } = failure;
@@ -114,7 +115,10 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
     schedule,
     fix: hint,
     file: null,
-    replay: finding === undefined ? `${testCommand(tested)} --case ${id}` : replayCommand(finding.id, tested),
+    replay:
+      finding === undefined
+        ? (regressionTest(tested, { cases: [id] }) ?? `${testCommand(tested)} --case ${id}`)
+        : replayCommand(finding.id, tested),
     ...(finding === undefined ? {} : { finding: findingOf(finding) }),
     /** The case as a whole has them, and its clauses do not repeat them. */
     ...(timeline === undefined || clause !== null ? {} : { timeline }),
@@ -145,6 +149,7 @@ function findingOf(finding: NonNullable<CaseResult['finding']>): NonNullable<Evi
 
 export function evidenceOfFound(found: FoundScheduleResult, tested: Tested): Evidence {
   const { id, label, rule, seen, schedule, fix, isReproduced, run } = found;
+  const steps = (found.faults ?? []).map(({ at, fault }) => ({ at, fault }));
   const once = isReproduced ? '' : ', seen once and not again';
   return {
     id,
@@ -157,13 +162,15 @@ export function evidenceOfFound(found: FoundScheduleResult, tested: Tested): Evi
     schedule,
     fix,
     file: null,
-    replay: `${testCommand(tested)} --schedule .finality/failures/${id}.json`,
+    replay:
+      regressionTest(tested, { schedule: { scenario: found.scenario, steps } }) ??
+      `${testCommand(tested)} --schedule .finality/failures/${id}.json`,
     ...(found.case?.timeline === undefined ? {} : { timeline: found.case.timeline }),
     ...(found.case?.messages === undefined ? {} : { messages: found.case.messages }),
   };
 }
 
-type Tested = Pick<ConformanceResult, 'role' | 'target' | 'options' | 'party'>;
+type Tested = Pick<ConformanceResult, 'role' | 'target' | 'options' | 'party' | 'inCode'>;
 
 /** Of a failure that a search has saved. `finality replay` takes none of the options that a target may need. */
 export function replayCommand(id: string, tested: Tested): string {

@@ -7,6 +7,7 @@ import * as z from 'zod';
 import { EXTENSIONS_HEADER_03, requestIn03, responseFrom03 } from '../../harness/process/wire/a2a-0-3.ts';
 import { sleep } from '../../io/clock.ts';
 import { exchange, type HttpAnswer, type HttpQuestion, reasonOf } from '../../io/http-request.ts';
+import { clearInterval, setInterval } from '../../io/timers.ts';
 import { COMPENSATION_URI } from '../../model/delegation/extension.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import { jsonIn } from '../../model/lenient.ts';

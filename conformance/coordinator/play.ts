@@ -3,6 +3,7 @@
 import type { Injector } from '../../harness/search/injector.ts';
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { CouldNotRun, NotReached } from '../../io/could-not-run.ts';
+import { clearInterval, setInterval } from '../../io/timers.ts';
 import { reason } from '../../properties/results/reasons/index.ts';
 import { explained } from './clauses.ts';
 import { Closure, UNDISTURBED_MS } from './closure.ts';

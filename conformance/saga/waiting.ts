@@ -2,6 +2,7 @@
 
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { CouldNotRun, NotJudged, Unanswered } from '../../io/could-not-run.ts';
+import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import { reason } from '../../properties/results/reasons/index.ts';
 import { DEADLINE_GRACE_MS } from './call-rules.ts';
 import { LATE_BY, LATEST_MS } from './effects.ts';

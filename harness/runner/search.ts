@@ -33,6 +33,8 @@ export interface SearchOptions extends TrialSettings {
   readonly level: ConformanceLevel;
   readonly journal?: Journal;
   readonly part?: Part;
+  /** Failures of these rules do not end the search. */
+  readonly knownRules?: ReadonlySet<string>;
   /** True once the time budget is used up. It limits the `runs` of the plan, and raises the role's default. */
   readonly isOutOfTime?: () => boolean;
   /** Told after each batch. `of`: null if the time budget decides. */
@@ -63,7 +65,7 @@ export class Search {
     const player = new SchedulePlayer(role, generator, options, notes);
     const isFinal = () => stuck === null || part !== undefined;
     const extent = await driver.once(KEPT.extent(), async () => this.extent(stuck === null), isFinal);
-    const tally = new Tally(extent, plan.mostFailures);
+    const tally = new Tally(extent, plan.mostFailures, options.knownRules);
     const replayed = stuck === null ? await this.replayed(driver, player) : { found: [], stuck };
     if (stuck !== null && part !== undefined && !this.isEnded) {
       journal?.keep(KEPT.corpus().key, replayed);

@@ -47,6 +47,8 @@ export interface SuiteOptions extends SearchOptions, SuiteQuestion {
   readonly judged?: (result: CaseResult, ms: number) => void;
   /** The search that follows the cases; absent: none. `{}` is the role's default, and `only: []` runs it alone. */
   readonly search?: Partial<SearchPlan>;
+  /** What the cases have found does not end the search early, since a baseline may accept it. */
+  readonly searchesPastKnown?: boolean;
 }
 
 /** One run of a suite: what is asked, and what was learnt and found so far. */
@@ -57,6 +59,11 @@ interface Progress {
   readonly results: Map<CaseRow, CaseResult>;
   readonly turns: Turns;
   readonly power: PowerCoverage | undefined;
+  /** Why no case after the first can be judged; null if they can. */
+  hopeless: string | null;
+  searched?: Searched | undefined;
+  /** The results of the pieces before this one. */
+  readonly earlier: readonly CaseResult[];
 }
 
 const begun = (role: Role, question: SuiteQuestion): Progress => ({
@@ -65,23 +72,53 @@ const begun = (role: Role, question: SuiteQuestion): Progress => ({
   notes: emptyNotes(role),
   results: new Map(),
   turns: new Turns(),
+  hopeless: null,
+  earlier: [],
   power: question.cutsPower === true ? new PowerCoverage() : undefined,
 });
 
 /** What the power cuts have covered is kept after each case, and after the search of each shard. */
 const powerKey = (after: string): string => `power cuts in ${after}`;
 
-export async function runSuite(role: Role, asked: SuiteOptions): Promise<ConformanceResult> {
+export const runSuite = (role: Role, asked: SuiteOptions): Promise<ConformanceResult> =>
+  advance(begun(role, asked), asked);
+
+/** A suite that a test runner runs piece by piece. The pieces share what is learnt, and add up to the result of one run. */
+export class SuiteInPieces {
+  private readonly whole: Progress;
+
+  constructor(role: Role, question: SuiteQuestion) {
+    this.whole = begun(role, question);
+  }
+
+  /** The result of this piece alone. */
+  async run(asked: SuiteOptions): Promise<ConformanceResult> {
+    const { whole } = this;
+    const piece: Progress = { ...whole, question: asked, results: new Map(), earlier: [...whole.results.values()] };
+    const result = await advance(piece, asked);
+    if (whole.results.size === 0) whole.hopeless = piece.hopeless;
+    for (const [each, own] of piece.results) whole.results.set(each, own);
+    whole.searched ??= piece.searched;
+    return result;
+  }
+
+  result(target: string): ConformanceResult {
+    return resultOf(target, this.whole, this.whole.searched);
+  }
+}
+
+async function advance(progress: Progress, asked: SuiteOptions): Promise<ConformanceResult> {
   const { target, part, journal } = asked;
-  const progress = begun(role, asked);
-  const { notes, results, power } = progress;
+  const { role, notes, results, power } = progress;
   const options = power === undefined ? asked : { ...asked, powerLoss: powerLossFor(target, power) };
   const jobs = (inRealTime = REAL_TIME_JOBS): number =>
     target.severalAtOnce ? Math.max(notes.isDriven ? 1 : inRealTime, options.jobs ?? 1) : 1;
   const [first] = wantedBy(progress);
   if (first !== undefined) {
-    results.set(first, await one(first, options, progress, null));
-    const hopeless = whyHopeless(results.get(first), notes);
+    const before = progress.hopeless;
+    results.set(first, before === null ? await one(first, options, progress, null) : notJudged(first, before));
+    const hopeless = before ?? whyHopeless(results.get(first), notes);
+    progress.hopeless = hopeless;
     const all = askedOf(progress).filter((each) => each !== first);
     /** Dealt out in turn: cases of a kind, and so of a length, stand beside each other. */
     const own = part === undefined ? all : all.filter((_, index) => index % part.of === part.index - 1);
@@ -93,8 +130,17 @@ export async function runSuite(role: Role, asked: SuiteOptions): Promise<Conform
   }
   const generator = role.generator && options.powerLoss ? withPowerFaults(role.generator) : role.generator;
   if (generator === undefined || options.search === undefined) return resultOf(target.name, progress);
-  const search = new Search(role, generator, { ...SEARCH_DEFAULTS, ...options.search }, options, notes);
+  const isThorough = options.searchesPastKnown === true && part === undefined;
+  const knownRules = brokenIn(isThorough ? [...progress.earlier, ...results.values()] : []);
+  const search = new Search(
+    role,
+    generator,
+    { ...SEARCH_DEFAULTS, ...options.search },
+    { ...options, knownRules },
+    notes,
+  );
   const searched = await search.result(() => jobs(generator.realTimeJobs));
+  progress.searched = searched;
   const key = powerKey(`search ${part?.index ?? 1}`);
   if (power?.recall(journal?.recalled(key)) === false) journal?.keep(key, power.takeNews());
   return resultOf(target.name, progress, searched);
@@ -178,18 +224,21 @@ function resultOf(target: string, progress: Progress, searched?: Searched): Conf
   };
 }
 
+const brokenIn = (cases: readonly CaseResult[]): ReadonlySet<string> =>
+  new Set(
+    cases.flatMap(({ failed, violated }) => [
+      ...failed.map(({ clause }) => clause),
+      ...violated.map(({ property }) => property),
+    ]),
+  );
+
 /**
  * A default search mostly finds again what a named case has found. Such a failure is marked, and is no violation of its
  * own, so that a baseline which excuses the case still excuses the run.
  */
 function besideCases({ isDefault }: Searched, random: RandomResult, cases: readonly CaseResult[]): RandomResult {
   if (isDefault !== true) return random;
-  const broken = new Set(
-    cases.flatMap(({ failed, violated }) => [
-      ...failed.map(({ clause }) => clause),
-      ...violated.map(({ property }) => property),
-    ]),
-  );
+  const broken = brokenIn(cases);
   const found = random.found.map((each) =>
     each.run !== null && each.breaks?.some((label) => broken.has(label)) ? { ...each, isKnown: true as const } : each,
   );

@@ -53,22 +53,26 @@ export class Tally {
   played = 0;
   private readonly extent: Extent;
   private readonly maxFailures: number;
+  /** Their failures do not count as enough. */
+  private readonly knownRules: ReadonlySet<string>;
   private readonly failing = new Map<string, number>();
   private readonly warned = new Map<string, string>();
   private readonly byFaults: number[] = [];
   private readonly notJudged: string[] = [];
   private drawn = 0;
 
-  constructor(extent: Extent, maxFailures: number) {
+  constructor(extent: Extent, maxFailures: number, knownRules: ReadonlySet<string> = new Set()) {
+    this.knownRules = knownRules;
     this.extent = extent;
     this.maxFailures = maxFailures;
   }
 
   get isOver(): boolean {
-    const failing = [...this.failing.values()].reduce((sum, count) => sum + count, 0);
+    const fresh = [...this.failing].filter(([label]) => !this.knownRules.has(label));
+    const failing = fresh.reduce((sum, [, count]) => sum + count, 0);
     const enough = this.maxFailures * FAILING_PER_KIND[this.extent.isDriven ? 'driven' : 'real'];
     const isHopeless = this.notJudged.length > MAX_NOT_JUDGED * Math.max(this.played, this.extent.runs ?? 100);
-    return this.stuck !== null || this.failures.length >= this.maxFailures || failing >= enough || isHopeless;
+    return this.stuck !== null || fresh.length >= this.maxFailures || failing >= enough || isHopeless;
   }
 
   add(outcomes: readonly Outcome[]): void {

@@ -6,6 +6,7 @@ import { within } from '../clock.ts';
 import { SUPERVISIONS, type Supervision } from '../launch/supervision.ts';
 import { pidsFrom } from '../launch/tree.ts';
 import { mountPointIn } from '../mounts.ts';
+import { setImmediate } from '../timers.ts';
 import { bootIdFile } from './boot-id.ts';
 import { ANSWER, type Call, type Change, callIn, readLines } from './calls.ts';
 import { pathsIn } from './durable-names.ts';

@@ -197,6 +197,13 @@ export const conformanceResultSchema = z.object({
     .string()
     .optional()
     .describe('The options that say how the target is started, killed and looked at, as a shell reads them.'),
+  inCode: z
+    .object({
+      variable: z.string().optional().describe('What stands for a target that is a function or an object.'),
+      options: z.record(z.string(), z.unknown()).describe('The options of the library that a repeat needs.'),
+    })
+    .optional()
+    .describe('A failure is repeated by a test, and not by a command.'),
   role: z.string().describe('What the target was tested as, for example sink.'),
   sink: z
     .object({ name: z.string(), version: z.string(), sinkId: z.string().optional() })

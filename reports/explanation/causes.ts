@@ -54,11 +54,13 @@ const indirectness = ({ evidence, explanation }: Failure): number => Number(expl
  * A failure has the cause of the example if it gets the same advice, or if it breaks the rule that this advice follows
  * from. In the second case, advice that rests on something else that was seen marks a cause of its own.
  */
-function isSameCause(example: Failure, { evidence, explanation: b }: Failure): boolean {
+export function isSameCause(example: Failure, { evidence, explanation: b }: Failure): boolean {
   const a = example.explanation;
   /** A search for effects gives one id to all rules that one schedule breaks. */
   if (evidence.finding !== undefined && evidence.id !== null && evidence.id === example.evidence.id) return true;
   if (partingOf(evidence) !== undefined && partingOf(evidence) === partingOf(example.evidence)) return true;
+  /** All exceptions get the same advice. */
+  if (a.code === b.code && a.code?.endsWith('/throws') === true) return a.harm === b.harm;
   if (a.cause === null) return a.harm === b.harm;
   if (a.cause === b.cause && a.fix === b.fix) return true;
   /** One reason may have other facts in another case, and a case may have its own fix for it. */

@@ -71,7 +71,7 @@ function explanationOf(evidence: Evidence): Explanation {
         (row.codes === undefined || reasonFor(row, evidence) !== undefined),
     );
   const filled = (text: string | null | undefined, row: Row | undefined): string | null =>
-    text?.replace(FACT, (_, name: string) => String(reasonFor(row, evidence)?.facts[name] ?? '?')) ?? null;
+    text?.replace(FACT, (_, name: string) => factText(reasonFor(row, evidence), name)) ?? null;
   const harm = rowFor(HARMS, broken);
   /** A finding brings its own cause and fix, which only a missing sync replaces. */
   const advice = rowFor(finding === undefined ? ADVICE : POWER_ADVICE, earlier);
@@ -107,9 +107,12 @@ function explanationOf(evidence: Evidence): Explanation {
   const used = finding === undefined ? [advice, harm].map((row) => reasonFor(row, evidence)) : evidence.reasons;
   const needed = used?.flatMap((each) => each?.events ?? []) ?? [];
   const grounds = steps.filter(({ events }) => events.some((seq) => needed.includes(seq)));
-  const shown = isModel
+  const chosen = isModel
     ? keySteps(steps, isOwn ? MAX_STEPS.own : MAX_STEPS.shortest, () => 1, grounds)
     : keySteps(steps, maxSteps, (step) => linesOf(step.text), grounds, finding && MAX_STEPS.effects);
+  /** The trial of hooks names all steps of the key that failed, and any other would be of an innocent key. */
+  const shown = grounds.length > 0 && used?.some((each) => each?.code.startsWith('hooks/')) ? grounds : chosen;
+  const stack = String(reasonFor(harm, evidence)?.facts.stack ?? '');
   const isNew = (line: string): boolean => !isInSteps && !shown.some((step) => step.text === line);
   return {
     harm: headline,
@@ -124,6 +127,7 @@ function explanationOf(evidence: Evidence): Explanation {
     fix,
     seen: finding === undefined ? seenIn(observed, rule, broken).filter(isNew) : [],
     notes: [
+      ...(headline.includes(stack) ? [] : [{ label: 'Stack', text: stack }]),
       ...(isHinted ? [{ label: 'Hint', text: hint }] : []),
       ...(isModel && harm !== undefined ? [{ label: 'Rule', text: `${label}: ${rule}` }] : []),
       ...rightStep(evidence),
@@ -141,6 +145,12 @@ const reasonsFor = (row: Row | undefined, { reasons = [], timeline }: Evidence):
   );
 
 const reasonFor = (row: Row | undefined, evidence: Evidence): RuleReason | undefined => reasonsFor(row, evidence)[0];
+
+/** Records spell a hook as the kit does, and reports as the manual does. */
+function factText(reason: RuleReason | undefined, name: string): string {
+  const text = String(reason?.facts[name] ?? '?');
+  return name === 'hook' ? text.toLowerCase() : text;
+}
 
 const capitalized = (word: string): string => word.slice(0, 1).toUpperCase() + word.slice(1);
 

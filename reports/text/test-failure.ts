@@ -1,6 +1,7 @@
 /** The message of a failed test in a test runner. It has no facts about the run, names options and not flags, and ends in code. */
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { oneLine } from '../characters.ts';
+import type { Check } from '../check.ts';
 import { conformanceChecks } from '../conformance-checks.ts';
 import { type Cause, causesOf, countedChecks, isExplained } from '../explanation/index.ts';
 import { PLAIN } from '../paint.ts';
@@ -38,8 +39,8 @@ export function causeMessage(
 }
 
 /** Why checks that count have no verdict, each reason once. */
-export function openMessages(result: ConformanceResult): readonly string[] {
-  const open = countedChecks(conformanceChecks(result)).filter(
+export function openMessages(checks: readonly Check[]): readonly string[] {
+  const open = countedChecks(checks).filter(
     (check) => check.required && check.verdict !== 'held' && !isExplained(check),
   );
   return [...new Set(open.map(({ why }) => withOptionNames(oneLine(why))))];
@@ -47,6 +48,7 @@ export function openMessages(result: ConformanceResult): readonly string[] {
 
 /** It is empty if the run has passed. */
 export function failureMessage(result: ConformanceResult, style: FailureStyle = {}): string {
-  const causes = causesOf(conformanceChecks(result)).map((cause) => causeMessage(cause, style));
-  return [...causes, ...openMessages(result)].join('\n\n');
+  const checks = conformanceChecks({ inCode: { options: {} }, ...result });
+  const causes = causesOf(checks).map((cause) => causeMessage(cause, style));
+  return [...causes, ...openMessages(checks)].join('\n\n');
 }

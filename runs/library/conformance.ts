@@ -3,10 +3,13 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import type { Target } from '../../harness/process/targets/target.ts';
+import type { Role } from '../../harness/role.ts';
 import { searchIn } from '../../harness/runner/plan.ts';
-import { runSuite, type SuiteOptions } from '../../harness/runner/suite.ts';
+import { runSuite, type SuiteOptions, type SuiteQuestion } from '../../harness/runner/suite.ts';
 import { type NamedSchedule, savedSchedules } from '../../harness/search/saved.ts';
+import { preciseTime } from '../../io/clock.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
+import type { WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { withOptions } from '../../reports/index.ts';
 import { FAILURES } from '../files.ts';
@@ -15,13 +18,16 @@ import { formOfScripts } from '../fingerprints/script-form.ts';
 import { formOfFile } from '../fingerprints/test-form.ts';
 import { usageError } from '../input-error.ts';
 import { workflowDocumentFrom } from '../inputs/workflow-file.ts';
+import type { Scratch } from '../scratch.ts';
+import type { Conceal } from '../secrets.ts';
+import { isGated } from '../store/job.ts';
 import type { OpenRun } from '../store/open-run.ts';
 import { refuseOverwriting, written } from '../store/results.ts';
 import { VERSION } from '../version.ts';
 import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned } from './conformance-plan.ts';
 import type { Outcome } from './outcome.ts';
 import { type AnyTarget, namingOf, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
-import { targetOptionsIn } from './target-options.ts';
+import { optionsToRepeat, targetOptionsIn } from './target-options.ts';
 import { TestProgress } from './test-progress.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from './test-run.ts';
 
@@ -34,7 +40,7 @@ export interface CaseLog {
 
 export interface Conformance extends Outcome<ConformanceResult> {
   readonly logs: readonly CaseLog[];
-  /** The generated schedules that the target failed in, each as the content of a file for `schedule` or `corpus`. */
+  /** The generated schedules that the target failed in, with the content of each one's file in `schedule`. The option `schedule` takes them. */
   readonly schedules: readonly NamedSchedule[];
 }
 
@@ -53,14 +59,115 @@ export async function runConformance(
   input: AnyTarget,
   options: ConformanceOptions = {},
 ): Promise<Conformance> {
-  const role = roleFrom(roleName, input);
-  const naming = namingOf(role, input, options);
-  const { name, shown } = naming;
-  refuseOverwriting(undefined, options);
-  const { budgetMs, seconds, shard, ...limits } = limitsOf(options);
-  const { plan, header } = planned(role, naming, shard, options);
-  let opened: OpenRun | undefined;
-  const open = (target?: Target): OpenRun => {
+  const run = new ConformanceRun(roleName, input, options);
+  try {
+    return run.finish(await run.judge((asked) => runSuite(run.role, asked)));
+  } finally {
+    run.record?.close();
+  }
+}
+
+/** One run with one record. The target is open only while `judge` runs, which a test runner calls for each of its tests. */
+export class ConformanceRun {
+  readonly role: Role;
+  readonly question: SuiteQuestion;
+  readonly shown: string;
+  /** From the first call of `judge` on. */
+  record: OpenRun | undefined;
+  /** See `Target.survivesKill`. */
+  survivesKill: string | undefined;
+  private readonly input: AnyTarget;
+  private readonly options: ConformanceOptions;
+  private readonly name: string;
+  private readonly limits: ReturnType<typeof limitsOf>;
+  private readonly planned: ReturnType<typeof planned>;
+  private readonly workflow: WorkflowDocument | undefined;
+  private readonly isInRunner: boolean;
+  private readonly logs = new Map<string, CaseLog>();
+  private conceal: Conceal;
+  private folders = 0;
+
+  constructor(roleName: RoleName, input: AnyTarget, options: ConformanceOptions, isInRunner = false) {
+    this.role = roleFrom(roleName, input);
+    const naming = namingOf(this.role, input, options);
+    refuseOverwriting(undefined, options);
+    this.input = input;
+    this.options = options;
+    this.isInRunner = isInRunner;
+    this.name = naming.name;
+    this.shown = naming.shown;
+    this.conceal = naming.conceal;
+    this.limits = limitsOf(options);
+    this.planned = planned(this.role, naming, this.limits.shard, options);
+    this.workflow = options.workflow === undefined ? undefined : workflowDocumentFrom(options.workflow);
+    const { level, powerLoss, probe, only } = this.planned.plan;
+    this.question = {
+      level,
+      cutsPower: powerLoss === true,
+      ...(probe !== null && { probe }),
+      ...(only !== null && { only }),
+    };
+  }
+
+  /** `suite` gets the options of the whole run. Its result may have secrets until it is `described`. */
+  judge(
+    suite: (asked: SuiteOptions) => Promise<ConformanceResult>,
+    seconds = this.limits.seconds,
+  ): Promise<ConformanceResult> {
+    const { role, input, options, shown } = this;
+    /** If loading a module fails, it is the run that failed, so its record begins first. */
+    return withTarget(
+      role,
+      input,
+      { ...options, beforeLoading: () => this.open() },
+      async (target, scratch, conceal) => {
+        if (target.isElsewhere === true && options.yesSandbox !== true)
+          throw usageError(`${shown}: the suite has real effects there; say --yes-sandbox if that is what it is for`);
+        this.conceal = conceal;
+        const record = this.open(target);
+        const result = await untilEnded(options, seconds, (end) =>
+          suite(this.suiteOptions(target, scratch, record, end)),
+        );
+        this.survivesKill ??= target.survivesKill?.();
+        return result;
+      },
+    );
+  }
+
+  /** Without secrets, and with what is needed to repeat it. */
+  described(judged: ConformanceResult): ConformanceResult {
+    const { input, options, conceal, survivesKill } = this;
+    const flags = [targetOptionsIn(options, conceal.command), judgingOptionsIn(options)].filter(
+      (each) => each !== undefined,
+    );
+    const result = conceal(judged);
+    const isAbsent = result.sink === null && hasNoProgram(this.name);
+    const variable = (typeof input === 'function' && /^\w+$/.exec(input.name)?.[0]) || this.role.factory;
+    const inCode = {
+      ...(typeof input !== 'string' && { variable }),
+      options: optionsToRepeat(options, conceal.command),
+    };
+    return {
+      ...result,
+      target: this.shown,
+      ...(flags.length > 0 && { options: flags.join(' ') }),
+      ...((this.isInRunner || typeof input !== 'string') && { inCode }),
+      unseen: [...(survivesKill ? [survivesKill] : []), ...result.unseen, ...(isAbsent ? [NO_PROGRAM] : [])],
+    };
+  }
+
+  finish(judged: ConformanceResult): Conformance {
+    const { options, conceal } = this;
+    const [record, result, logs] = [this.open(), this.described(judged), [...this.logs.values()]];
+    /** A saved schedule has only the options of the target, and not those that judge. */
+    const schedules = savedSchedules({ ...result, options: targetOptionsIn(options, conceal.command) ?? '' });
+    if (record.isStored) for (const each of logs) written(join(FAILURES, `${each.id}.log`), logText(each));
+    return { ...finishTest(record, { result, schedules }, options), logs, schedules };
+  }
+
+  private open(target?: Target): OpenRun {
+    if (this.record !== undefined) return this.record;
+    const { role, name, shown, options, workflow } = this;
     const written = target?.written ?? (workflow && { workflow });
     const ofFile = written && {
       ...formOfFile(role.name, written),
@@ -68,63 +175,48 @@ export async function runConformance(
     };
     const { probe, startCmd: run = name } = options;
     const test = probe === undefined ? ofFile : { ...ofFile, ...formOfScripts({ probe, run }) };
-    opened ??= openTest({ ...header(target?.effort), test }, options, `${shown} is still the same ${role.name}`);
-    return opened;
-  };
-  const workflow = options.workflow === undefined ? undefined : workflowDocumentFrom(options.workflow);
-  /** If loading a module fails, it is the run that failed, so its record begins first. */
-  return withTarget(role, input, { ...options, beforeLoading: open }, async (target, scratch, conceal) => {
-    if (target.isElsewhere === true && options.yesSandbox !== true)
-      throw usageError(`${shown}: the suite has real effects there; say --yes-sandbox if that is what it is for`);
-    const run = open(target);
-    const logs = new Map<string, CaseLog>();
-    let folders = 0;
+    this.record = openTest(
+      { ...this.planned.header(target?.effort), test },
+      options,
+      `${shown} is still the same ${role.name}`,
+    );
+    if (this.isInRunner) this.record.mayBeCutShort();
+    return this.record;
+  }
+
+  private suiteOptions(target: Target, scratch: Scratch, record: OpenRun, end: AbortController): SuiteOptions {
+    const { options, workflow, conceal } = this;
+    const { budgetMs, shard, patienceMs, jobs } = this.limits;
     const progress = new TestProgress();
-    const search = searchIn(plan);
-    const began = performance.now();
-    const suite = (end: AbortController): SuiteOptions => ({
-      ...limits,
+    const search = searchIn(this.planned.plan);
+    const began = preciseTime();
+    return {
+      ...this.question,
+      patienceMs,
+      jobs,
       target,
       version: VERSION,
       signal: end.signal,
-      level: plan.level,
-      cutsPower: plan.powerLoss === true,
-      ...(plan.probe === null ? {} : { probe: plan.probe }),
       ...(workflow === undefined ? {} : { workflow }),
-      ...(plan.only === null ? {} : { only: plan.only }),
       ...(shard === null ? {} : { part: shard }),
-      ...(search === undefined ? {} : { search }),
-      ...(budgetMs === undefined ? {} : { isOutOfTime: () => performance.now() - began > budgetMs }),
+      ...(search === undefined ? {} : { search, searchesPastKnown: isGated() }),
+      ...(budgetMs === undefined ? {} : { isOutOfTime: () => preciseTime() - began > budgetMs }),
       searching: (played, of, failures) => options.onProgress?.(progress.schedule(played, of, failures)),
       nonce: randomBytes(4).toString('hex'),
-      dataDir: () => (target.needsFolder ? scratch.folder() : `memory-${++folders}`),
+      dataDir: () => (target.needsFolder ? scratch.folder() : `memory-${++this.folders}`),
       started: ({ id }, left) => options.onProgress?.(progress.started(id, left)),
       heard: (id, { log, messages, trace }) => {
-        logs.set(id, conceal({ id, log, messages }));
-        if (run.isStored && trace !== '') written(join(FAILURES, `${id}.trace.ndjson`), conceal(trace));
+        this.logs.set(id, conceal({ id, log, messages }));
+        if (record.isStored && trace !== '') written(join(FAILURES, `${id}.trace.ndjson`), conceal(trace));
       },
       judged: ({ id, verdict }, ms) => {
-        run.took(id, ms);
+        record.took(id, ms);
         progress.judged(verdict.verdict === 'failed');
         if (options.failFast === true && verdict.verdict === 'failed') end.abort(`--fail-fast: ${id} had failed`);
       },
-      journal: { recalled: (key) => run.recalled(key), keep: (key, value) => run.keep(key, conceal(value)) },
-    });
-    const judged = conceal(await untilEnded(options, seconds, (end) => runSuite(role, suite(end))));
-    const further = targetOptionsIn(options, conceal.command);
-    const tested = {
-      ...judged,
-      target: shown,
-      ...(further === undefined ? {} : { options: further }),
-      unseen: judged.sink === null && hasNoProgram(name) ? [...judged.unseen, NO_PROGRAM] : judged.unseen,
+      journal: { recalled: (key) => record.recalled(key), keep: (key, value) => record.keep(key, conceal(value)) },
     };
-    const schedules = savedSchedules(tested);
-    /** A saved schedule is played without these too, so only the commands in reports have them. */
-    const flags = [further, judgingOptionsIn(options)].filter((each) => each !== undefined);
-    const result = flags.length === 0 ? tested : { ...tested, options: flags.join(' ') };
-    if (run.isStored) for (const each of logs.values()) written(join(FAILURES, `${each.id}.log`), logText(each));
-    return { ...finishTest(run, { result, schedules }, options), logs: [...logs.values()], schedules };
-  }).finally(() => opened?.close());
+  }
 }
 
 /** The options that decide whether a case fails, unless they have their default values. */

@@ -1,11 +1,13 @@
-/** A suite as tests of a test runner: each test runs one case, so the runner can select, time and report it. */
+/** A suite as tests of a test runner, which can select, time and report them. */
 import { isWanted } from '../../harness/case-row.ts';
 import { type CreateTarget, inProcessTarget } from '../../harness/process/targets/in-process.ts';
 import type { Target } from '../../harness/process/targets/target.ts';
-import type { CaseResult } from '../../properties/results/result.ts';
-import { runConformance } from './conformance.ts';
+import type { Role } from '../../harness/role.ts';
+import { withSharedState } from '../../harness/runner/named-target.ts';
+import type { CreateHooks } from '../../kit/hooks/instance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
-import { type RoleName, roleFrom, type TargetInput } from './target.ts';
+import { SuiteTests, type Test } from './suite-tests.ts';
+import { type AnyTarget, type RoleName, roleFrom, type TargetInput } from './target.ts';
 
 /** What every test runner has: `import { describe, it } from 'vitest'`, or from `node:test`. */
 export interface TestRunner {
@@ -14,7 +16,7 @@ export interface TestRunner {
 }
 
 /** These are about one whole run; the test runner has its own. */
-type OfWholeRun = 'junit' | 'html' | 'events' | 'store' | 'resume' | 'shard' | 'onlyFailed' | 'failFast' | 'jobs';
+type OfWholeRun = 'resume' | 'shard' | 'onlyFailed' | 'failFast' | 'jobs';
 
 export interface DescribeOptions extends TestRunner, Omit<ConformanceOptions, OfWholeRun> {
   /** The earlier name of `cases`. */
@@ -23,88 +25,101 @@ export interface DescribeOptions extends TestRunner, Omit<ConformanceOptions, Of
   readonly patienceMs?: number;
 }
 
-/** The harness has timeouts of its own, and a case in real time may take minutes. */
-const TEST_TIMEOUT_MS = 24 * 3_600_000;
+/** What vitest and node:test give to the body of a test. */
+interface Context {
+  skip?(why: string): void;
+  diagnostic?(text: string): void;
+}
 
-/** A test fails if its case failed, could not run or was not judged. It is skipped if its case does not count. */
-export function describeConformance(roleName: RoleName, target: TargetInput, options: DescribeOptions): void {
-  const { describe, it, only, patienceMs, cases = only, ...others } = options;
-  const { runs, corpus, schedule, seed, depth, timeBudget, maxFailures, searchOnly, ...rest } = others;
+/** The longest waits of right targets take about a minute. A call that hangs is reported much sooner, after its own timeout. */
+const SECONDS = { case: 300, several: 900, ofChosenSize: 86_400 } as const;
+/** The harness ends a test before the runner does, since it can say why, and stop the target. */
+const MARGIN_SECONDS = 30;
+
+/** A test fails if one of its cases failed, could not run or was not judged. It is skipped if none of them counts. */
+export function describeConformance(role: 'hooks', createHooks: CreateHooks, options: DescribeOptions): void;
+export function describeConformance(role: RoleName, target: TargetInput, options: DescribeOptions): void;
+export function describeConformance(roleName: RoleName, target: AnyTarget, options: DescribeOptions): void {
+  const { describe, it, only, patienceMs, ...others } = options;
   const role = roleFrom(roleName, target);
-  const shared = { ...(patienceMs !== undefined && { callTimeout: patienceMs }), ...rest };
-  const unknown = options.cases?.find((id) => !role.cases.some((each) => each.id === id));
+  const isCase = (id: string): boolean => role.cases.some((each) => each.id === id);
+  const unknown = options.cases?.find((id) => !isCase(id));
   if (unknown !== undefined) throw new RangeError(`the role ${role.name} has no case ${unknown}`);
-  const hasCases = schedule === undefined && searchOnly !== true;
-  const wanted = hasCases ? role.cases.filter((each) => isWanted(each, cases, options.powerLoss)) : [];
-  const isAsked = runs === undefined ? (depth ?? timeBudget ?? searchOnly) !== undefined : Number(runs) !== 0;
-  const isDefault = runs === undefined && cases === undefined && schedule === undefined && role.generator !== undefined;
-  const hasSchedules = isAsked || isDefault || (corpus ?? schedule) !== undefined;
-  if (wanted.length === 0 && !hasSchedules) throw new RangeError('no case has one of these ids');
-  let [judged, whyNot] = [0, 'no case was run'];
-  describe(`${role.name} conformance`, () => {
-    for (const { id, title } of wanted)
-      register(it, `${id}: ${title}`, async () => {
-        const { result, record, text } = await runConformance(roleName, target, { ...shared, cases: [id] });
-        const each = result.cases.find((one) => one.id === id);
-        if (each === undefined) throw new Error(text);
-        const counts = record?.checks.find(({ suite, name }) => suite === 'cases' && name === id)?.required !== false;
-        const skipped = whySkipped(each, counts, text);
-        if (skipped === undefined) judged++;
-        else whyNot = skipped;
-        return skipped;
+  const { cases = only?.filter(isCase), callTimeout = patienceMs } = others;
+  const asked = { ...others, ...(cases && { cases }), ...(callTimeout !== undefined && { callTimeout }) };
+  const tests = [...testsOfCases(role, asked), ...testOfSearch(role, asked)];
+  if (tests.length === 0) throw new RangeError('no case has one of these ids');
+  /** Options that several suites share may have some for a search that this one does not have. */
+  const { seed: _seed, depth: _depth, timeBudget: _budget, maxFailures: _most, ...withoutSearch } = asked;
+  const hasSearch = tests.some((each) => each.cases.length === 0);
+  const suite = new SuiteTests(roleName, target, hasSearch ? asked : withoutSearch, tests);
+  describe(`${options.name ?? role.name} conformance`, () => {
+    for (const test of tests)
+      register(it, test.name, test.seconds, async (context) => {
+        const whySkipped = await suite.run(test);
+        if (whySkipped !== undefined) context?.skip?.(whySkipped);
       });
-    if (hasSchedules)
-      register(it, 'random schedules', async () => {
-        const alone = (isAsked || isDefault) && schedule === undefined ? { searchOnly: true } : { cases: [] };
-        const { ok, text, result } = await runConformance(roleName, target, { ...others, ...shared, ...alone });
-        if (!isAsked && result.random === null) return result.unseen.at(-1) ?? 'no schedule applies to the target';
-        if (!ok) throw new Error(text);
-        return void judged++;
-      });
-    /** A build must not be green if nothing was judged. */
-    it('some case applies', async () => {
-      if (judged === 0) throw new Error(`nothing was judged: ${whyNot}`);
+    register(it, 'some case applies', 0, async (context) => {
+      const note = suite.conclude();
+      if (note === undefined) return;
+      if (context?.diagnostic !== undefined) context.diagnostic(note);
+      // biome-ignore lint/suspicious/noConsole: it is all that vitest and jest show of a test that passes.
+      else console.info(note);
     });
   });
 }
 
 /** `describeConformance('sink', …)` for a sink that calls only its host. */
 export function describeSinkConformance(sink: CreateTarget | Target, options: DescribeOptions): void {
-  const target = typeof sink === 'function' ? { ...inProcessTarget('the sink', sink), needsFolder: true } : sink;
-  describeConformance('sink', target, { patienceMs: 10_000, ...options });
+  const inProcess = (create: CreateTarget): Target =>
+    withSharedState({ ...inProcessTarget(`the ${options.name ?? 'sink'}`, create), needsFolder: true }, 'module:FILE');
+  describeConformance('sink', typeof sink === 'function' ? inProcess(sink) : sink, { patienceMs: 10_000, ...options });
 }
 
-/** `test` returns why it is skipped. vitest and jest read the third argument of `it`; node:test has no timeout. */
-function register(it: TestRunner['it'], name: string, test: () => Promise<string | undefined>): void {
-  async function body(): Promise<void> {
+/** A target whose calls may take long gets time for ten of them. */
+const secondsFor = (usual: number, { timeout, callTimeout = 0 }: ConformanceOptions): number =>
+  Number(timeout) || Math.max(usual, (10 * Number(callTimeout)) / 1000 || 0);
+
+/**
+ * Which cases apply is known only once the target runs, and that must wait for `beforeAll`. So the cases that are only for some targets
+ * share one test, unless they are named.
+ */
+function testsOfCases(role: Role, options: ConformanceOptions): readonly Test[] {
+  const { cases, schedule, searchOnly, powerLoss } = options;
+  if (schedule !== undefined || searchOnly === true) return [];
+  const wanted = role.cases
+    .filter((each) => isWanted(each, cases, powerLoss))
+    .map((each) => ({ ...each, onlyFor: cases === undefined ? role.onlyFor?.(each) : undefined }));
+  const single = wanted
+    .filter(({ onlyFor }) => onlyFor === undefined)
+    .map(({ id, title }) => ({ id, name: `${id}: ${title}`, cases: [id], seconds: secondsFor(SECONDS.case, options) }));
+  const shared = [...new Set(wanted.flatMap(({ onlyFor }) => onlyFor ?? []))].map((targets) => {
+    const ids = wanted.filter(({ onlyFor }) => onlyFor === targets).map(({ id }) => id);
+    const name = `the cases for ${targets}`;
+    return { id: name, name, cases: ids, seconds: secondsFor(SECONDS.several, options) };
+  });
+  return [...single, ...shared];
+}
+
+function testOfSearch({ generator }: Role, options: ConformanceOptions): readonly Test[] {
+  const { runs, cases, corpus, schedule, depth, timeBudget, searchOnly } = options;
+  const isAsked = runs === undefined ? (depth ?? timeBudget) !== undefined || searchOnly === true : Number(runs) !== 0;
+  const isDefault = runs === undefined && cases === undefined && generator !== undefined;
+  if (!isAsked && !isDefault && (corpus ?? schedule) === undefined) return [];
+  const usual = (runs ?? depth ?? timeBudget) === undefined ? SECONDS.several : SECONDS.ofChosenSize;
+  return [{ id: 'random schedules', name: 'random schedules', cases: [], seconds: secondsFor(usual, options) }];
+}
+
+/** vitest and jest read the third argument of `it`; node:test has no timeout. */
+function register(
+  it: TestRunner['it'],
+  name: string,
+  seconds: number,
+  test: (context?: Context) => Promise<void>,
+): void {
+  function body(): Promise<void> {
     // biome-ignore lint/complexity/noArguments: jest takes a declared parameter for a callback, and vitest for fixtures.
-    const context: { readonly skip?: (why: string) => void } | undefined = arguments[0];
-    const why = await test();
-    if (why !== undefined) context?.skip?.(why);
+    return test(arguments[0]);
   }
-  Reflect.apply(it, undefined, [name, body, TEST_TIMEOUT_MS]);
-}
-
-/** Undefined if the case passed. Throws if it failed or could not run. */
-function whySkipped({ verdict, failed, violated }: CaseResult, counts: boolean, text: string): string | undefined {
-  switch (verdict.verdict) {
-    case 'passed':
-      return undefined;
-    case 'not applicable':
-      return verdict.why;
-    case 'could not run':
-      throw new Error(
-        verdict.fault === 'limit'
-          ? `not judged: ${verdict.why}`
-          : `could not run, by fault of the ${verdict.fault}: ${verdict.why}`,
-      );
-    case 'failed': {
-      const seen = [
-        ...failed.map(({ clause, saw }) => `${clause}: ${saw}`),
-        ...violated.map(({ property, rule }) => `${property}: ${rule}`),
-      ];
-      if (!counts) return `it breaks only clauses that do not count at this level: ${seen.join('; ')}`;
-      throw new Error(text);
-    }
-  }
+  Reflect.apply(it, undefined, [name, body, 1000 * (seconds + MARGIN_SECONDS)]);
 }

@@ -48,3 +48,14 @@ export function targetOptionsIn(options: TargetOptions, conceal = (text: string)
 }
 
 const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+
+const REPEATED: readonly string[] = [...VALUED, 'yesSandbox', 'powerLoss', 'level', 'callTimeout', 'workflow'];
+
+/** The options that a regression test needs too, as the library takes them, without secrets. */
+export function optionsToRepeat(options: TargetOptions, conceal: (text: string) => string): Record<string, unknown> {
+  const given = Object.entries(options).filter(([name, value]) => REPEATED.includes(name) && value !== undefined);
+  return {
+    ...Object.fromEntries(given.map(([name, value]) => [name, typeof value === 'string' ? conceal(value) : value])),
+    ...(options.headers && { headers: options.headers.map(withoutValue) }),
+  };
+}

@@ -40,3 +40,6 @@ export function jobOf(environment: Environment): Job | null {
 }
 
 export const currentJob = (): Job | null => jobOf(process.env);
+
+/** Whether a later `finality gate` decides, so that a verdict which is in a record need not end the job. */
+export const isGated = (): boolean => (process.env.FINALITY_GATED ?? '') !== '';

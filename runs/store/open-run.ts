@@ -5,6 +5,7 @@
 import { closeSync, existsSync, ftruncateSync, lstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
+import { wallTime } from '../../io/clock.ts';
 import {
   type Build,
   Chain,
@@ -74,7 +75,7 @@ export class OpenRun implements Journal {
   readonly isStored: boolean;
   private file: string;
   private readonly isNamed: boolean;
-  private readonly startedAt = Date.now();
+  private readonly startedAt = wallTime();
   private readonly durations: Record<string, number> = {};
   private readonly units: Map<string, unknown>;
   private chain: Chain;
@@ -114,6 +115,17 @@ export class OpenRun implements Journal {
   /** False if `--events` named a file for the record and it could not be written. */
   get isKept(): boolean {
     return !this.isNamed || this.reason === undefined;
+  }
+
+  /** Whether a gate will find it. */
+  get isWritten(): boolean {
+    return this.file !== '' && this.reason === undefined;
+  }
+
+  /** For a run that cannot know whether it will come to its end. Until then it counts as missing, and a whole run replaces it. */
+  mayBeCutShort(): void {
+    this.append(() => INTERRUPTED_LINE);
+    this.close();
   }
 
   recalled(key: string): unknown {
@@ -189,7 +201,7 @@ export class OpenRun implements Journal {
   get envelope(): RunEnvelope {
     const { startedAt, durations } = this;
     const known = Object.keys(durations).length === 0 ? {} : { durations };
-    return { startedAt, endedAt: Date.now(), host: hostname(), runtime: process.version, ...known };
+    return { startedAt, endedAt: wallTime(), host: hostname(), runtime: process.version, ...known };
   }
 
   private begin(): void {

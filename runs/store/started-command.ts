@@ -10,7 +10,7 @@ import { writeWhole } from '../files.ts';
 import { isFile, nameOfFile } from '../fingerprints/target-files.ts';
 import { concealingArguments } from '../secrets.ts';
 import { VERSION } from '../version.ts';
-import { currentJob } from './job.ts';
+import { currentJob, isGated } from './job.ts';
 import { commandOf, JUDGING_COMMANDS } from './judging-commands.ts';
 import { nameOf, newRecord } from './new-record.ts';
 import { remove } from './run-folders.ts';
@@ -70,7 +70,7 @@ export function isRecorded(): void {
 export function endCommand(code: number): number {
   refuse(code);
   const isVerdict = code < LEAST_REFUSAL && recorded;
-  return isVerdict && (process.env.FINALITY_GATED ?? '') !== '' ? 0 : code;
+  return isVerdict && isGated() ? 0 : code;
 }
 
 function refuse(code: number): void {

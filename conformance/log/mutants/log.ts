@@ -2,6 +2,7 @@
 
 import { counter, type Mutants, mutant, variant, wrap } from '../../../harness/mutant.ts';
 import { sleep } from '../../../io/clock.ts';
+import { setTimeout } from '../../../io/timers.ts';
 import type { ReferenceLog } from '../reference/reference-log.ts';
 
 export const MUTANTS = {

@@ -6,6 +6,7 @@
 import type { IssuedChild } from '../../../harness/played/issuer.ts';
 import { preciseTime, sleep } from '../../../io/clock.ts';
 import { NotReached } from '../../../io/could-not-run.ts';
+import { clearTimeout, setTimeout } from '../../../io/timers.ts';
 import type { Decision } from '../../../model/names.ts';
 import type { Trial } from '../trial.ts';
 import { count, type Scene, verdictOf } from './case.ts';

@@ -4,8 +4,10 @@
  */
 
 import type { World } from '../../../harness/played/world.ts';
+import type { Exception } from '../../../harness/process/targets/target.ts';
 import type { Recorder } from '../../../harness/runner/recorder.ts';
 import type { Check } from '../../../harness/trial.ts';
+import { thrownText } from '../../../io/thrown.ts';
 import type { SinkResult } from '../../../kit/contract/sink-methods.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import { secondEffect, wrongCall, wrongWrite } from './calls.ts';
@@ -92,7 +94,7 @@ function lastChild(setting: Setting, rule: string): Reason | undefined {
 interface Diagnosed {
   readonly recorder: Recorder;
   readonly service: { readonly world: World };
-  readonly incarnations: { readonly wasStarted: boolean };
+  readonly incarnations: { readonly wasStarted: boolean; readonly exception?: Exception | undefined };
   readonly capabilities: SinkResult<'initialize'>['capabilities'];
   readonly retryMs: number;
   readonly isDriven: boolean;
@@ -116,9 +118,19 @@ export class Diagnosis {
   of({ clause: rule, reason }: Check): Reason | undefined {
     if (!this.byRule.has(rule) && this.trial.incarnations.wasStarted) {
       const isBlind = SETUP.some((each) => each === rule || this.byRule.has(each));
-      this.byRule.set(rule, isBlind ? undefined : (this.misstep ?? reason ?? lastChild(this.setting, rule)));
+      this.byRule.set(
+        rule,
+        isBlind ? this.exception : (this.misstep ?? this.exception ?? reason ?? lastChild(this.setting, rule)),
+      );
     }
     return this.byRule.get(rule) ?? reason;
+  }
+
+  private get exception(): Reason | undefined {
+    const { exception } = this.trial.incarnations;
+    if (exception === undefined) return undefined;
+    const facts = { method: exception.method, exception: thrownText(exception), stack: exception.stack.join(', ') };
+    return { code: 'sink/throws', facts, events: [] };
   }
 
   get misstep(): Reason | undefined {

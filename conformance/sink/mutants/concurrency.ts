@@ -2,6 +2,7 @@
 
 import { mutant, wrap } from '../../../harness/mutant.ts';
 import { Refusal } from '../../../harness/process/targets/in-process.ts';
+import { clearTimeout, setTimeout } from '../../../io/timers.ts';
 import { ERROR_CODES } from '../../../kit/contract/errors.ts';
 import { notNow } from '../../../kit/sink/answers.ts';
 import { isPreparing, onCall, type Sink, type SinkMutants } from './hooks.ts';

@@ -1,6 +1,7 @@
 /** Unusual designs that keep every clause. The suite must pass each of them. */
 
 import { variant, wrap } from '../../../harness/mutant.ts';
+import { setTimeout } from '../../../io/timers.ts';
 import { notNow, rejected } from '../../../kit/sink/answers.ts';
 import { MACHINE_CLOCK } from '../../../kit/sink/clock.ts';
 import { type Entry, isOpen } from '../../../kit/sink/journal.ts';

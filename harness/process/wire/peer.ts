@@ -4,6 +4,7 @@
  */
 
 import { preciseTime } from '../../../io/clock.ts';
+import { clearTimeout, setImmediate, setTimeout } from '../../../io/timers.ts';
 import { ERROR_CODES, type RpcError } from '../../../kit/contract/errors.ts';
 import type { LineTroubles, Wire, WireTrouble } from './wire.ts';
 

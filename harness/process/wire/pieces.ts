@@ -2,6 +2,7 @@
  * Lines that arrive in pieces, cut inside their characters, as a busy pipe may deliver them. What is sent later waits
  * its turn.
  */
+import { setTimeout } from '../../../io/timers.ts';
 
 const MOST_PIECES = 4;
 /** Long enough for the other end to read each piece by itself. */

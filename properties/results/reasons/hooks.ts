@@ -21,6 +21,10 @@ export const HOOKS_REASONS = {
   /** A post failed after a kill or a wait. Nothing shows whether its hold was still there, so `reserve` may be the one. */
   'hooks/hold-not-posted': FACTS,
   'hooks/hold-left': FACTS,
+  /** Every released hold can be posted. No books show whether `release` leaves it, or `post` does not look. */
+  'hooks/posted-after-release': FACTS,
+  /** `stack`: the frames in the vendor's files. */
+  'hooks/throws': [...FACTS, 'exception', 'stack'],
   'hooks/overtaken': FACTS,
   /** A late reserve made a new hold for a key whose hold had ended. */
   'hooks/revived': FACTS,

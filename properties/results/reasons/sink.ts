@@ -1,5 +1,7 @@
 /** The reason codes of sinks, each with the names of its facts. `conformance/sink/diagnosis/` says when each is given. */
 export const SINK_REASONS = {
+  /** A module or function threw, and no fault explains that. `stack`: the frames in the vendor's files. */
+  'sink/throws': ['method', 'exception', 'stack'],
   // It posted or released without the decision.
   'sink/posted-at-prepare': [],
   'sink/posted-without-promise': [],

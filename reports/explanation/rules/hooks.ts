@@ -4,7 +4,7 @@ import { type Advice, advice, adviceFor, type Harm, harm, harmFor } from './row.
 
 const RULES = {
   'HOOK-POST': 'post',
-  'HOOK-LOOKUP': 'lookUp',
+  'HOOK-LOOKUP': 'lookup',
   'HOOK-RESERVE': 'reserve',
   'HOOK-RELEASE': 'release',
   'HOOK-REVERSE': 'reverse',
@@ -13,6 +13,8 @@ const ANY = Object.keys(RULES).join(' ');
 
 // biome-ignore format: a row is its code and harm, its cause, and its fix; the worst harm comes first
 const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, fix: string])[] = [
+  ['hooks/throws', 'threw {exception}', 'it throws at every try. The kit takes an exception for unknown, and would repeat the call for ever',
+    'repair what {hook} throws. If the error only says that the work is done already, or was declined, return "done" or "refused"'],
   ['hooks/twice', 'took effect twice for one key',
     'a repeat is not known as one: the key is left out, is new for each try, or is only checked in memory or before the write',
     'in {hook}, let `key` name the write itself (an idempotency key, a unique column), also on retries and after a restart; an effects file must have "key" to send one'],
@@ -21,7 +23,7 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
   ['hooks/wrong-thing', 'changed the hold or payment of another key', 'it finds its hold by something that orders share, such as the account, the child or "the last one"',
     'in {hook}, find the hold by `key` alone'],
   ['hooks/wrong-step', 'did what only another hook may do', 'it sends a request that writes more than its step',
-    'only post makes the effect, reserve only holds, reverse only refunds, and lookUp only reads; change the request of {hook}'],
+    'only post makes the effect, reserve only holds, reverse only refunds, and lookup only reads; change the request of {hook}'],
   ['hooks/key-shared', 'took one order for another', 'two keys lead to the same request: it uses a part of the key, or the composite, child or act',
     'in {hook}, name holds and payments by the whole `key`, and by nothing else'],
   ['hooks/unclear-as-done', 'says done although it cannot know', 'an error or a lost request is taken for a success',
@@ -35,11 +37,11 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
   ['hooks/forgotten', 'said done, and the effect is gone', 'it is only kept in memory', 'store the effect durably before {hook} answers'],
   ['hooks/unclear-as-refusal', 'takes an unclear error for a refusal', 'a timeout, a broken connection or an error status is answered as refused',
     'let {hook} answer refused only if the provider has declined, and unknown on every other failure'],
-  ['hooks/refused-without-reason', 'refuses what the provider has not declined', 'the reply to a repeat, or to a request of its own that is wrong, is taken for a refusal',
+  ['hooks/refused-without-reason', 'refuses what it must accept', 'the reply to a repeat, or to a request of its own that is wrong, is taken for a refusal',
     'let {hook} answer done for a repeat of what is done, and refused only if the provider has declined'],
   ['hooks/failure-as-absent', 'takes a failed look-up for absent, so the payment is sent again', 'every reply but a success counts as "not found"',
     'let {hook} answer absent only if the provider says that there is none, and unknown on every other reply'],
-  ['hooks/look-up-lags', 'does not find an effect that exists, so the payment is sent again', 'it asks a search index, a cache or its own notes, or under another name than post uses',
+  ['hooks/look-up-lags', 'does not find an effect that exists, so the payment is sent again', 'the effect was only kept in memory, or it asks a search index, a cache, or under another name than post uses',
     'let {hook} read where the effect is written, by `key`'],
   ['hooks/hold-ends-early', 'makes a hold that ends before its promise', 'the hold gets a shorter time than was asked for, or is only kept in memory',
     'let {hook} keep the hold, durably, for at least `seconds`'],
@@ -53,12 +55,14 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
     'let {hook} make no hold for a `key` that has had one, whatever became of it; an effects file must have "key" to send an idempotency key'],
   ['hooks/hold-left', 'is done, and the hold is left', 'it does not end the hold of this key, or cannot find it without `reference`',
     'let {hook} end the hold of `key` before it answers; `reference` is empty if the answer of reserve was lost'],
+  ['hooks/posted-after-release', 'leaves its hold, or post accepts a hold that has ended', 'without the books, the test sees a hold only by posting it, so either hook may be the one',
+    'look for the hold in your books: if it is there, let release end it; if it has ended, let post answer refused for it'],
   ['hooks/wrong-balance', 'leaves a wrong balance', 'the balance does not move exactly when, and by as much as, the record of the key changes',
     'let {hook} change the record of `key` and the balance in one transaction that locks both, and move only what that record held or now holds'],
   ['hooks/refusal-not-told', 'does not end after the provider has declined', 'a refusal for good is answered as unknown or not now',
     'answer refused from reserve and post, and done from release, once the provider has declined; change {hook}'],
-  ['hooks/never-clear', 'never gives a clear answer', 'its request is wrong, a reply such as "done already" is not understood, or it answers with another status than docs/hooks.md lists',
-    'let {hook} answer 200 for done, also on a repeat, 402 for refused and 410 for absent'],
+  ['hooks/never-clear', 'never gives a clear answer', 'its request is wrong, a reply such as "done already" is not understood, or its response is none that docs/hooks.md lists',
+    'let {hook} answer done, also on a repeat, or else refused or absent; docs/hooks.md says how each is written'],
 ];
 
 export const HOOKS_HARMS: readonly Harm[] = [

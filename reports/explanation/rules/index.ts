@@ -17,10 +17,19 @@ import { SINK_REASON_ADVICE } from './sink-reasons.ts';
 export type { Row } from './row.ts';
 
 /** A run of hooks breaks no other rule, so their place among the others does not matter. */
-export const HARMS: readonly Harm[] = [...OTHER_HARMS, ...HOOKS_HARMS];
+export const HARMS: readonly Harm[] = [
+  { rules: [], codes: ['sink/throws'], harm: '{method} threw {exception}' },
+  ...OTHER_HARMS,
+  ...HOOKS_HARMS,
+];
 
 export const ADVICE: readonly Advice[] = [
   ...POWER_ADVICE,
+  because(
+    'sink/throws',
+    'the exception has kept the sink from its work; none of its calls to the log or the provider had failed',
+    'repair what it throws. To answer with an error on purpose, throw one with the `code` that docs/adapter.md gives',
+  ),
   ...SINK_REASON_ADVICE,
   ...COORDINATOR_ADVICE,
   ...LOG_ADVICE,

@@ -22,6 +22,9 @@ interface Row {
   readonly judges: readonly Judge[];
 }
 
+/** Any other rule is one of this project's contracts. */
+const OF_A_DRAFT = /^(CEF|GATE)-/;
+
 /** If several checks of one name differ, the worst one counts. */
 const BADNESS: Readonly<Record<Check['verdict'], number>> = {
   violated: 3,
@@ -61,12 +64,15 @@ export function clausesSection(
     ({ clause, judges }) => first.has(clause) || judges.some((each) => each.name === '' && each.verdict === 'violated'),
   );
   const rest = rows.filter((row) => !broken.includes(row));
+  const kind = (broken.length > 0 ? broken : rows).every(({ clause }) => OF_A_DRAFT.test(clause))
+    ? 'Clauses of the draft'
+    : 'Rules';
   const table = (some: readonly Row[]) =>
     html`<table><thead><tr><th>clause</th><th>what it says</th><th>judged by</th></tr></thead><tbody>${some.map(
       ({ clause, judges }) =>
         html`<tr><th>${clause}</th><td>${prose(meaningOf(clause))}</td><td>${judges.map(verdictOf)}</td></tr>`,
     )}</tbody></table>`;
-  return html`<section id="clauses"><h2>${broken.length > 0 ? 'Clauses of the draft that are broken' : 'Clauses of the draft'} <small>${grouped(broken.length || rows.length)}</small></h2>
+  return html`<section id="clauses"><h2>${broken.length > 0 ? `${kind} that are broken` : kind} <small>${grouped(broken.length || rows.length)}</small></h2>
 ${broken.length > 0 && table(broken)}${
   rest.length > 0 &&
   html`<details${broken.length === 0 && { markup: ' open' }}><summary>${

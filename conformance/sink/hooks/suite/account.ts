@@ -30,7 +30,7 @@ export class Account {
 
   /** No other case uses this account. */
   order(amount = this.amount): Order {
-    return this.trial.order({
+    return this.trial.driver.order({
       act: this.trial.source.file?.sample ?? { amount, currency: 'EUR', account: 'account-500' },
     });
   }
@@ -56,7 +56,7 @@ export class Account {
     const outcome = await answered(this.trial, hook, order);
     if (outcome === 'done') return order;
     await this.judgeRefusal(hook, order, outcome);
-    const Unjudged = this.trial.audit === undefined ? NotApplicable : NotReached;
+    const Unjudged = this.trial.driver.rig.audit === undefined ? NotApplicable : NotReached;
     throw new Unjudged(`${hook} answers ${outcome} when one account has had ${this.orders.length} orders`);
   }
 
@@ -64,7 +64,10 @@ export class Account {
   async judgeRefusal(hook: HookName, order: Order, outcome: Outcome): Promise<void> {
     const { trial } = this;
     if (outcome !== 'refused' || hook !== 'post' || !trial.canReserve || order.parent !== undefined) return;
-    const saw = 'post refuses an order that is held, beside others of its account';
-    trial.report(withDoubt({ hook, code: 'hooks/refused-without-reason', saw }, order, await trial.count(order)));
+    const saw = `post(${order.name}) returned "refused" while its account had other orders. Expected "done", since it is held.`;
+    trial.report(
+      withDoubt({ hook, code: 'hooks/refused-without-reason', saw }, order, await trial.driver.count(order)),
+      order,
+    );
   }
 }

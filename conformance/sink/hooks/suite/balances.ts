@@ -33,10 +33,11 @@ function situationsOf(trial: HooksTrial, account: Account, breakpoints: Breakpoi
   };
   const atOnce = (orders: readonly Order[]) => Promise.all(orders.map((order) => account.finish(hook, order)));
   const copies = async (orders: readonly Order[]) => {
-    const calls = orders.flatMap((order) => Array.from({ length: CROWD }, () => trial.ask(hook, order)));
+    const calls = orders.flatMap((order) => Array.from({ length: CROWD }, () => trial.driver.ask(hook, order)));
     for (const { order, outcome } of await Promise.all(calls)) await account.judgeRefusal(hook, order, outcome);
   };
-  const firstTries: Play = (orders) => Promise.all(orders.map((order) => trial.ask(hook, order).then(noteAnswer)));
+  const firstTries: Play = (orders) =>
+    Promise.all(orders.map((order) => trial.driver.ask(hook, order).then(noteAnswer)));
   /** The calls pile up behind one that is stopped at its first change, so they overlap however slowly they are sent. */
   const piledUp = (play: Play) => async (orders: readonly Order[]) => {
     const ahead = await account.readyFor(write);
@@ -52,9 +53,13 @@ function situationsOf(trial: HooksTrial, account: Account, breakpoints: Breakpoi
     withOrders(1, async (orders) => {
       await atOnce(orders);
       await between();
-      for (const order of orders) await trial.ask(hook, order);
+      for (const order of orders) await trial.driver.ask(hook, order);
     });
-  const restarted: Situation = [write, `a ${write} that was repeated after a restart`, twice(() => trial.kill())];
+  const restarted: Situation = [
+    write,
+    `a ${write} that was repeated after a restart`,
+    twice(() => trial.driver.kill()),
+  ];
   return [
     [write, `one ${write}`, withOrders(1, atOnce)],
     [write, `a repeated ${write}`, twice(() => {})],
@@ -74,9 +79,9 @@ async function killsOf(
   const hook = hookOf(write);
   const { ms, changes } = await account.usualCall(write, breakpoints);
   const points = await breakpoints.killPointsAmong(changes, write, MOST_KILLED_CALLS);
-  const atPoint = (point: number) => (order: Order) => breakpoints.killAt(point, () => trial.ask(hook, order));
+  const atPoint = (point: number) => (order: Order) => breakpoints.killAt(point, () => trial.driver.ask(hook, order));
   const atMoment = (share: number) => (order: Order) =>
-    Promise.all([trial.ask(hook, order), sleep(share * ms).then(() => trial.kill())]);
+    Promise.all([trial.driver.ask(hook, order), sleep(share * ms).then(() => trial.driver.kill())]);
   const kills = points.length > 0 ? points.map(atPoint) : MOMENTS.map(atMoment);
   return kills.map((callAndKill): Situation => {
     const play = async (): Promise<void> => {
@@ -90,11 +95,11 @@ async function killsOf(
 
 function outOfOrder(trial: HooksTrial, account: Account): Situation[] {
   const late = (ready: Write, last: HookName) => async () =>
-    trial.ask('reserve', await account.finish(last, await account.readyFor(ready)));
+    trial.driver.ask('reserve', await account.finish(last, await account.readyFor(ready)));
   const overlapping = (share: number) => async () => {
     const ms = share * (await account.usualCall('reserve')).ms;
     const order = await account.readyFor('reserve');
-    await Promise.all([trial.ask('reserve', order), sleep(ms).then(() => account.finish('release', order))]);
+    await Promise.all([trial.driver.ask('reserve', order), sleep(ms).then(() => account.finish('release', order))]);
   };
   return [
     ['release', 'a release without a hold', async () => account.finish('release', await account.readyFor('reserve'))],
@@ -114,17 +119,19 @@ async function settled(gauge: Gauge): Promise<string | undefined> {
 }
 
 export async function balances(trial: HooksTrial): Promise<void> {
-  const { audit, canReserve, canReverse, callsProvider } = trial;
+  const { canReserve, callsProvider, driver } = trial;
+  const { audit } = driver.rig;
   const account = new Account(trial);
   const funds = new Funds(trial, account);
   /** Hooks that have answered have made their tables. */
   await (audit ? trial.finish('lookUp', account.order()) : funds.calibrate());
+  if (audit === undefined) trial.unseen.add('balances other than the available amount');
   const before = audit && (await settled(audit));
   if (before !== undefined) throw new NotReached(`before any call of this case, ${before}`);
   const gauge = audit ?? (() => funds.mismatch());
   const judge = async (situations: readonly Situation[]): Promise<void> => {
     for (const [hook, what, play] of situations) {
-      trial.beginStory();
+      trial.driver.beginStory();
       account.amount += 2;
       await play();
       const wrong = await settled(gauge);
@@ -138,7 +145,7 @@ export async function balances(trial: HooksTrial): Promise<void> {
   /** Only now is there an effect, by which the place of the books is found. */
   for (const write of writes) await judge(await killsOf(trial, account, breakpoints, write));
   if (canReserve) await judge(outOfOrder(trial, account));
-  if (!canReverse || callsProvider) return;
+  if (!driver.canReverse || callsProvider) return;
   /** A refund need not go back to the free funds. */
   await account.plain('reverse');
   if (audit === undefined && !(await funds.areDue())) {

@@ -6,9 +6,9 @@ import { waitUntil } from '../../../../io/clock.ts';
 import { CannotStart, CouldNotRun } from '../../../../io/could-not-run.ts';
 import { supervisorProgram } from '../../../../io/power/supervisor-program.ts';
 import { chosenPoints } from './chosen-points.ts';
-import type { Order } from './history.ts';
+import { isClear, type Order } from './history.ts';
 import { untilIdle } from './idle.ts';
-import { type HooksTrial, isClear } from './trial.ts';
+import type { HooksTrial } from './trial.ts';
 import { type Change, fileWatch, type Stop, type Watch } from './watch.ts';
 
 /** Hooks that have just started may turn calls away for so long. */
@@ -16,8 +16,7 @@ const STARTING_MS = 3_000;
 /** A second call counts as blocked once all threads were found asleep so often. That outlasts a short pause in its work. */
 const BLOCKED_LOOKS = 10;
 
-const timedSince = (why: string): string =>
-  `a short gap in a hook: calls were interrupted only at moments of time, since ${why}`;
+const timedSince = (why: string): string => `a crash exactly between two writes of one hook, since ${why}`;
 const someChangesOf = (hook: string): string =>
   `what happens at some of the changes that ${hook} makes in its books: there are more of them than a case has orders`;
 
@@ -30,23 +29,24 @@ const unlessUnusable = <T>(work: Promise<T>): Promise<T | undefined> =>
 
 /** Whether the hooks answer. Afterwards their start is over, so its changes are not taken for those of a call. */
 async function comeUp(trial: HooksTrial): Promise<boolean> {
-  const order = trial.order();
-  const answers = async (): Promise<boolean> => isClear((await trial.ask('lookUp', order)).outcome);
+  const order = trial.driver.order();
+  const answers = async (): Promise<boolean> => isClear((await trial.driver.ask('lookUp', order)).outcome);
   return (await unlessUnusable(waitUntil(answers, STARTING_MS))) === true;
 }
 
 /** Starts the hooks anew under the supervisor. Returns why that cannot be done, if so. */
 async function supervise(trial: HooksTrial): Promise<Watch | string> {
   const { runsInHarness, cannotCrash } = trial.options.target;
-  if (runsInHarness === true || cannotCrash !== null) return 'the hooks are no command that the harness starts';
+  if (runsInHarness === true || cannotCrash !== null)
+    return 'the harness does not start the hooks as a command. Give hooks:COMMAND to test that';
   const supervisor = supervisorProgram();
   if ('whyNot' in supervisor) return `the supervisor cannot run: ${supervisor.whyNot}`;
   /** They may be setting up their books, which the restart must not break off. */
   await comeUp(trial);
-  const watch = await trial.rig.watch(supervisor.path);
+  const watch = await trial.driver.rig.watch(supervisor.path);
   if (await comeUp(trial)) return fileWatch(watch);
-  await trial.rig.unwatch();
-  return 'lookUp gave no clear answer under the supervisor';
+  await trial.driver.rig.unwatch();
+  return 'lookup gave no clear answer under the supervisor';
 }
 
 async function untilEndedOrBlocked(call: Promise<unknown>, hold: Stop): Promise<void> {
@@ -58,7 +58,7 @@ async function untilEndedOrBlocked(call: Promise<unknown>, hold: Stop): Promise<
   await untilIdle(BLOCKED_LOOKS, hold.isOtherWorkGoingOn, () => hasEnded);
 }
 
-/** A *point* is the number of a change within one call, counted from 1. Where a call has none, `Not seen` says why. */
+/** A *point* is the number of a change within one call, counted from 1. Where a call has none, `Not tested` says why. */
 export class Breakpoints {
   private readonly trial: HooksTrial;
   private readonly watch: Watch | undefined;
@@ -70,7 +70,7 @@ export class Breakpoints {
   }
 
   static async open(trial: HooksTrial): Promise<Breakpoints> {
-    const { database } = trial.rig;
+    const { database } = trial.driver.rig;
     if (database !== undefined) await comeUp(trial);
     const watch = database?.statements ?? (await supervise(trial));
     if (typeof watch !== 'string') return new Breakpoints(trial, watch);
@@ -106,7 +106,7 @@ export class Breakpoints {
   async killAt<T>(point: number, call: () => Promise<T>): Promise<T> {
     const open = call();
     const hold = await this.holdAt(point, open);
-    if (hold !== undefined) await this.trial.kill().finally(hold.drop);
+    if (hold !== undefined) await this.trial.driver.kill().finally(hold.drop);
     return open;
   }
 
@@ -125,7 +125,7 @@ export class Breakpoints {
     const both = Promise.all([open, other]);
     if (hold === undefined) return both;
     const resumed = untilEndedOrBlocked(other, hold).then(() => {
-      this.trial.say('kit', 'fault', 'the call that was stopped goes on');
+      this.trial.driver.note('fault', 'the call that was stopped goes on');
       hold.resume();
     });
     return (await Promise.all([both, resumed]))[0];
@@ -134,16 +134,16 @@ export class Breakpoints {
   private async holdAt(point: number, call: Promise<unknown>): Promise<Stop | undefined> {
     const hold = await this.watch?.holdBefore(point, call);
     if (hold !== undefined)
-      this.trial.say('kit', 'fault', `the call is stopped before its change ${point}, ${hold.subject}`);
+      this.trial.driver.note('fault', `the call is stopped before its change ${point}, ${hold.subject}`);
     return hold;
   }
 
   private async findsEffectElsewhere(): Promise<boolean> {
     const { trial } = this;
     const isPosted = ({ phase }: Order): boolean => phase === 'posted';
-    const posted = trial.orders.find(isPosted);
+    const posted = trial.driver.history.orders.find(isPosted);
     if (posted === undefined) return false;
-    const outcome = await unlessUnusable(trial.lookUpElsewhere(posted));
+    const outcome = await unlessUnusable(trial.driver.lookUpElsewhere(posted));
     await comeUp(trial);
     return outcome === 'done';
   }

@@ -14,21 +14,21 @@ import { killAtWork } from './kills.ts';
 import { otherActs } from './other-acts.ts';
 import { lookUpMeetsPost, releaseMeetsReserve, SLOW } from './races.ts';
 import { reversals } from './reversals.ts';
-import { blaming, ended, expectReleased, held } from './steps.ts';
-import type { HooksTrial } from './trial.ts';
+import { ended, expectReleased, held } from './steps.ts';
+import { type HooksTrial, NO_PROVIDER } from './trial.ts';
 
 /** Why a case that needs this does not apply. */
 export const NEEDS = {
-  holds: (trial) => (trial.canReserve ? null : 'the hooks cannot reserve'),
-  provider: (trial) => (trial.callsProvider ? null : 'the hooks call no provider that the harness mocks'),
-  acts: (trial) => (trial.sight === 'answers' ? 'no books show what was done' : null),
-  reverse: ({ canReverse, sight }) =>
-    !canReverse ? 'the hooks have no reverse' : sight === 'mock' ? 'reverse is not tested at a mock' : null,
+  holds: (trial) => (trial.canReserve ? null : 'only for hooks that can reserve'),
+  provider: (trial) => (trial.callsProvider ? null : NO_PROVIDER),
+  acts: (trial) => (trial.driver.sight === 'answers' ? 'only for hooks whose books the test can read' : null),
+  reverse: ({ driver: { canReverse, sight } }) =>
+    !canReverse ? 'only for hooks with reverse' : sight === 'mock' ? 'reverse is not tested at a mock' : null,
   refusals: (trial) => (faultsFor(trial, [{ name: 'refused' }]).length > 0 ? null : 'the file leaves out "refused"'),
-  balance: ({ audit, callsProvider, canReserve, source }) =>
-    audit !== undefined || (canReserve && !callsProvider && source.file?.sample === undefined)
+  balance: ({ driver, callsProvider, canReserve, source }) =>
+    driver.rig.audit !== undefined || (canReserve && !callsProvider && source.file?.sample === undefined)
       ? null
-      : 'no balance of their own is seen; an effects file with "always" shows one',
+      : 'only for hooks whose balances the test can read; an effects file with "always" shows one',
   kills: (trial) => trial.options.target.cannotCrash,
 } as const satisfies Record<string, (trial: HooksTrial) => string | null>;
 
@@ -66,7 +66,7 @@ const repeated = async (trial: HooksTrial, hook: HookName, order: Order, between
 };
 
 async function repeats(trial: HooksTrial, between: () => unknown): Promise<void> {
-  const order = trial.order();
+  const order = trial.driver.order();
   if (trial.canReserve) await repeated(trial, 'reserve', order, between);
   await repeated(trial, 'post', order, between);
   await between();
@@ -80,7 +80,7 @@ async function repeats(trial: HooksTrial, between: () => unknown): Promise<void>
   await expectReleased(trial, other, 'hooks/hold-left');
 }
 
-function tidiedUp({ rig }: HooksTrial): Promise<void> {
+function tidiedUp({ driver: { rig } }: HooksTrial): Promise<void> {
   const processes = processesOf(rig.dataDir);
   return untilIdle(TIDYING_LOOKS, () => processes.some(isBusy));
 }
@@ -88,7 +88,7 @@ function tidiedUp({ rig }: HooksTrial): Promise<void> {
 /** The mark of a release must outlast whatever comes after it, also if the hooks tidy up behind an answer. */
 async function overtake(trial: HooksTrial, between: () => unknown): Promise<void> {
   for (const earlier of [undefined, 'reserve', 'release'] as const) {
-    const order = await ended(trial, trial.order(), 'release');
+    const order = await ended(trial, trial.driver.order(), 'release');
     if (earlier !== undefined) await trial.call(earlier, order).then(() => tidiedUp(trial));
     await between();
     await trial.call('reserve', order);
@@ -113,7 +113,7 @@ async function withAlike(trial: HooksTrial, play: (one: Order, other: Order) => 
 
 async function releaseBeside(trial: HooksTrial, one: Order, other: Order): Promise<void> {
   await trial.finish('release', one);
-  await blaming(trial, { hook: 'release', code: 'hooks/wrong-thing' }, () => ended(trial, other, 'post'));
+  await trial.blaming({ hook: 'release', code: 'hooks/wrong-thing' }, () => ended(trial, other, 'post'));
 }
 
 const HOOKS = ['reserve', 'post', 'release', 'lookUp'] as const;
@@ -145,7 +145,7 @@ export const HOOKS_CASES: readonly HooksCase[] = [
   ...perHook('meets-silence', 'gets no reply, and its request arrives late.', meetSilence),
   define('hold-lasts', 'A hold is posted some seconds after it was made.', ['holds'], async (trial) => {
     const order = await held(trial);
-    trial.say('kit', 'timer', `${WAIT_MS / 1000} s pass`);
+    trial.driver.note('timer', `${WAIT_MS / 1000} s pass`);
     await sleep(WAIT_MS);
     order.outlived = 'a wait';
     await ended(trial, order, 'post');
@@ -166,12 +166,12 @@ export const HOOKS_CASES: readonly HooksCase[] = [
   define('reverse', 'Effects are reversed, with repeats, kills and faults.', ['reverse'], reversals),
   define('repeats', 'Every call is repeated.', [], (trial) => repeats(trial, () => {})),
   define('restarts', 'The hooks are killed between calls, which are repeated.', ['kills'], (trial) =>
-    repeats(trial, () => trial.kill()),
+    repeats(trial, () => trial.driver.kill()),
   ),
   define('at-once', 'Every call is sent several times at once.', [], async (trial) => {
     const atOnce = (hook: HookName, order: Order) => trial.together([1, 2, 3, 4].map(() => [hook, order, SLOW]));
     for (let round = 0; round < ROUNDS; round++) {
-      const [order, last] = [trial.order(), trial.canReserve && round === 0 ? 'release' : 'post'] as const;
+      const [order, last] = [trial.driver.order(), trial.canReserve && round === 0 ? 'release' : 'post'] as const;
       if (trial.canReserve) await atOnce('reserve', order);
       if (trial.canReserve && order.phase === 'new') await trial.finish('reserve', order);
       await atOnce(last, order);
@@ -180,7 +180,7 @@ export const HOOKS_CASES: readonly HooksCase[] = [
   }),
   define('side-by-side', 'Several orders go their ways at the same time.', [], async (trial) => {
     for (let round = 0; round < ROUNDS; round++) {
-      const orders = [trial.order(), trial.order({}), trial.order({}), trial.order({})];
+      const orders = [trial.driver.order(), trial.driver.order({}), trial.driver.order({}), trial.driver.order({})];
       const lastOf = (order: Order) => (trial.canReserve && order === orders[0] ? 'release' : 'post');
       if (trial.canReserve) await trial.together(orders.map((order) => ['reserve', order, SLOW]));
       for (const order of orders) if (trial.canReserve && order.phase === 'new') await trial.finish('reserve', order);
@@ -198,7 +198,7 @@ export const HOOKS_CASES: readonly HooksCase[] = [
   define('release-of-one', 'One of two such orders is released, and the other is posted.', ['holds'], async (trial) => {
     await withAlike(trial, (one, other) => releaseBeside(trial, one, other));
     await withAlike(trial, (one, other) => releaseBeside(trial, other, one));
-    await releaseBeside(trial, trial.order(), await held(trial, {}));
+    await releaseBeside(trial, trial.driver.order(), await held(trial, {}));
   }),
   define(
     'second-attempt',
@@ -212,22 +212,22 @@ export const HOOKS_CASES: readonly HooksCase[] = [
   ),
   define('overtaking', 'A release comes before its reserve, or while that is at work.', ['holds'], async (trial) => {
     await overtake(trial, () => {});
-    const order = trial.order();
-    const reserving = trial.ask('reserve', order, SLOW);
+    const order = trial.driver.order();
+    const reserving = trial.driver.ask('reserve', order, SLOW);
     await sleep(trial.callsProvider ? 50 : 0);
     await trial.finish('release', order).finally(() => reserving);
     await expectReleased(trial, order, 'hooks/overtaken');
   }),
   define('overtaking-restart', 'The hooks are killed between a release and its reserve.', ['holds', 'kills'], (trial) =>
-    overtake(trial, () => trial.kill()),
+    overtake(trial, () => trial.driver.kill()),
   ),
   define('declined', 'The provider declines a reserve, and a post.', ['provider', 'refusals'], async (trial) => {
     const order = Object.assign(await held(trial), { isDeclined: true } as const);
     await repeated(trial, 'post', order, () => {});
     await trial.finish('lookUp', order);
-    if (!trial.canReserve || !trial.provider.books.hasHolds) return;
+    if (!trial.canReserve || !trial.driver.provider.books.hasHolds) return;
     for (const hooks of [['reserve', 'release'], ['release']] as const) {
-      const other = Object.assign(trial.order(), { isDeclined: true } as const);
+      const other = Object.assign(trial.driver.order(), { isDeclined: true } as const);
       for (const hook of hooks) await trial.finish(hook, other);
     }
   }),
@@ -236,7 +236,7 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     'Acts have other amounts, currencies and payees, which the books must show.',
     ['acts'],
     async (trial) => {
-      if (trial.sight !== 'test provider') return otherActs(trial);
+      if (trial.driver.sight !== 'test provider') return otherActs(trial);
       for (const act of ACTS)
         await ended(trial, await held(trial, { act, childId: `Zo\u00eb ${act.account}`.slice(0, 99) }), 'post');
     },
@@ -251,12 +251,12 @@ export const HOOKS_CASES: readonly HooksCase[] = [
         await held(trial, { holdMs }),
         await unconfirmed(trial, 'post', await held(trial, { holdMs })),
       ];
-      const hold = trial.canReserve ? await unconfirmed(trial, 'reserve', trial.order({ holdMs })) : undefined;
-      trial.passDay();
+      const hold = trial.canReserve ? await unconfirmed(trial, 'reserve', trial.driver.order({ holdMs })) : undefined;
+      trial.driver.passDay();
       if (hold !== undefined) await ended(trial, hold, 'release');
       for (const order of [post, long]) await ended(trial, order, 'post');
       /** Its hold has expired, as it may. */
-      if (hold !== undefined && (await trial.count(short)).held === 0)
+      if (hold !== undefined && (await trial.driver.count(short)).held === 0)
         Object.assign(short, { isDeclined: true, phase: 'new' });
       await trial.finish('post', short);
     },

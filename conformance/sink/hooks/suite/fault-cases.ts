@@ -7,7 +7,7 @@ import { NotApplicable } from '../../../../io/could-not-run.ts';
 import { type HookName, hookFor } from '../../../../kit/sink/hooks.ts';
 import type { Fault, Order, Plan, Sent } from './history.ts';
 import { ended, held, posted } from './steps.ts';
-import { type HooksTrial, RECOVERY_MS } from './trial.ts';
+import type { HooksTrial } from './trial.ts';
 
 const row = (name: CallFaultName, instead: Partial<Fault> = {}): Fault & { readonly name: CallFaultName } => ({
   ...CALL_FAULTS[name],
@@ -50,12 +50,12 @@ export async function unconfirmed(trial: HooksTrial, hook: HookName, order: Orde
 }
 
 type Situation = (trial: HooksTrial) => Promise<Order>;
-const fresh: Situation = async (trial) => trial.order();
+const fresh: Situation = async (trial) => trial.driver.order();
 
 const SITUATIONS: Readonly<Record<HookName, readonly Situation[]>> = {
   reserve: [fresh],
   post: [held, posted],
-  release: [held, fresh, (trial) => unconfirmed(trial, 'reserve', trial.order())],
+  release: [held, fresh, (trial) => unconfirmed(trial, 'reserve', trial.driver.order())],
   lookUp: [async (trial) => unconfirmed(trial, 'post', await held(trial)), held, posted],
 };
 
@@ -120,7 +120,7 @@ export async function acrossRestarts(trial: HooksTrial, hook: HookName, situatio
   for (const fault of faultsFor(trial, [row('late'), row('reply-lost')])) {
     const order = await situation(trial);
     await trial.call(hook, order, (index, isWrite) => (isWrite && index <= MAX_RETRIES ? fault : undefined));
-    await trial.kill();
+    await trial.driver.kill();
     await trial.call(hook, order);
     await ended(trial, order, endOf(hook));
   }
@@ -134,17 +134,17 @@ export async function meetOutage(trial: HooksTrial, hook: HookName, situation = 
   const [fault] = faultsFor(trial, [row('error-before'), row('request-lost')]);
   if (fault === undefined) throw new NotApplicable('the file leaves out the faults of an outage');
   const order = await situation(trial);
+  const givesUp = { hook: hookFor(hook, order.call), code: 'hooks/gives-up' } as const;
   const requests: Sent[] = [];
   for (const failsReads of [true, false]) {
     for (let [calls, began] = [0, preciseTime()]; !isLongEnough(calls, preciseTime() - began); calls++) {
-      const { sent } = await trial.call(hook, order, (_, isWrite) => (isWrite || failsReads ? fault : undefined));
+      const plan: Plan = (_, isWrite) => (isWrite || failsReads ? fault : undefined);
+      const { sent } = await trial.blaming(calls > 1 ? givesUp : undefined, () => trial.call(hook, order, plan));
       if (requests.push(...sent) === 0) throw new NotApplicable(NO_REQUEST);
-      if (calls > 0) trial.suspect = { hook: hookFor(hook, order.call), code: 'hooks/gives-up' };
     }
-    trial.suspect = undefined;
     if (hook === 'lookUp' || requests.every(({ isWrite }) => isWrite)) break;
   }
-  trial.patientUntil = preciseTime() + RECOVERY_MS;
+  trial.driver.history.outageEndedAt = preciseTime();
   await ended(trial, order, endOf(hook));
   await posted(trial);
 }

@@ -25,7 +25,7 @@ export class Funds {
   async calibrate(): Promise<void> {
     const { trial, account } = this;
     /** Funds that others share must not be held. */
-    if ((await trial.lookUpElsewhere(await account.plain('post'))) !== 'absent')
+    if ((await trial.driver.lookUpElsewhere(await account.plain('post'))) !== 'absent')
       throw new NotApplicable('the books are not in FINALITY_DATA_DIR, and no file has "always"');
     const free = await this.measure();
     this.opening = free + account.spent;
@@ -39,7 +39,7 @@ export class Funds {
     }
     await account.plain('reserve');
     if (!(await this.areDue())) throw new NotApplicable(NO_BALANCE);
-    trial.beginStory();
+    trial.driver.beginStory();
     await account.plain('post');
     if (await this.areDue()) return;
     if (await this.areDue(-account.amount))
@@ -80,7 +80,7 @@ export class Funds {
   private async cover(amount: number): Promise<boolean> {
     const { trial, account } = this;
     if (amount < 1) throw new NotApplicable('the funds of one account are used up');
-    return trial.aside(async () => {
+    return trial.driver.aside(async () => {
       const order = account.order(amount);
       const outcome = await answered(trial, 'reserve', order);
       if (outcome === 'refused') return false;

@@ -2,7 +2,8 @@
 
 import type { CallFault } from '../../../../harness/search/faults.ts';
 import type { Heard } from '../../../../kit/hooks/wire.ts';
-import type { HookCall, HookName, Outcome } from '../../../../kit/sink/hooks.ts';
+import { type HookCall, type HookName, hookFor, type Outcome } from '../../../../kit/sink/hooks.ts';
+import type { TimelineEvent } from '../../../../properties/results/timeline.ts';
 import type { Entry } from './books.ts';
 
 /** One reservation and its effect. */
@@ -15,8 +16,6 @@ export interface Order {
   isDeclined?: true;
   /** What came between its reserve and its post. */
   outlived?: 'a kill' | 'a wait';
-  /** The `reference` of its effect. */
-  effect?: string | undefined;
   /** The one that the kit would keep: of the first `post` or `lookUp` that was done. */
   reference?: string;
   /** The order whose effect it reverses. */
@@ -38,19 +37,53 @@ export interface Sent {
   readonly isShared: boolean;
 }
 
-export interface Called {
+export interface Called extends Partial<Heard> {
   readonly hook: HookName;
   readonly order: Order;
+  readonly phaseBefore: Order['phase'];
   readonly plan: Plan | undefined;
   readonly sent: Sent[];
-  /** Indexes of its events in the timeline. */
-  readonly events: number[];
   readonly ended: Promise<unknown>;
-  outcome?: Outcome;
+  /** In real ms. */
+  endedAt?: number;
 }
 
+export type Answered = Called & Heard;
+
+export type HistoryEvent =
+  | { readonly type: 'call'; readonly called: Called }
+  | { readonly type: 'response'; readonly called: Answered }
+  /** What became of a request to the provider. */
+  | { readonly type: 'request'; readonly called: Called; readonly kind: TimelineEvent['kind']; readonly text: string }
+  /** A kill, a wait, or a fault before the hooks. */
+  | {
+      readonly type: 'note';
+      readonly order: Order | undefined;
+      readonly kind: TimelineEvent['kind'];
+      readonly text: string;
+    };
+
+export interface History {
+  readonly orders: Order[];
+  /** In the order in which they began. */
+  readonly calls: Called[];
+  /** Only those of the present story. A case has a story for each situation that it brings about. */
+  readonly events: HistoryEvent[];
+  /** When the provider came back after many failures in a row, in real ms. */
+  outageEndedAt?: number;
+}
+
+/** What shows the holds and effects of hooks. */
+export const SIGHTS = ['test provider', 'mock', 'list', 'answers'] as const;
+export type Sight = (typeof SIGHTS)[number];
+
+export const isClear = (outcome: Outcome): boolean => outcome !== 'unknown' && outcome !== 'not now';
+
+/** The hook that was called, as docs/hooks.md spells it. */
+export const nameOf = ({ hook, order }: Called): string => hookFor(hook, order.call).toLowerCase();
+
 /** Keeps of an answer what the kit would. */
-export function noteAnswer({ hook, order, outcome, reference }: Called & Heard): void {
+export function noteAnswer({ hook, order, outcome, reference }: Answered): void {
   if (hook === 'release' && (outcome === 'done' || outcome === 'absent')) order.phase = 'released';
   if (outcome !== 'done') return;
   if (hook === 'reserve' && order.phase === 'new')
@@ -65,6 +98,8 @@ export interface Count {
   readonly posted: number | undefined;
   /** Holds that have ended. */
   readonly gone?: number | undefined;
+  /** No books were read: it follows from the responses so far. */
+  readonly isInferred?: boolean;
   /** What `list` shows of them. */
   readonly items?: readonly unknown[];
 }

@@ -5,10 +5,11 @@
  * `post` after `release` must not be done. If a post fails and nothing shows whether its hold existed, both `reserve` and `post` are named.
  */
 
+import { type Thrown, thrownText } from '../../../../io/thrown.ts';
 import { asText } from '../../../../io/values.ts';
 import type { HookName, Hooks } from '../../../../kit/sink/hooks.ts';
-import type { ReasonCode } from '../../../../properties/results/reasons/index.ts';
-import type { Called, Count, Order } from './history.ts';
+import { type Reason, type ReasonCode, reason } from '../../../../properties/results/reasons/index.ts';
+import { type Answered, type Called, type Count, type History, nameOf, type Order } from './history.ts';
 
 export type Code = Extract<ReasonCode, `hooks/${string}`>;
 
@@ -17,7 +18,11 @@ export interface Breach {
   readonly code: Code;
   /** With the values that show it. */
   readonly saw: string;
+  readonly thrown?: Thrown;
 }
+
+/** A hook, and what it has done wrong if a later call fails. */
+export type Suspect = Pick<Breach, 'hook' | 'code'>;
 
 export const RULE_OF = {
   reserve: 'HOOK-RESERVE',
@@ -32,25 +37,34 @@ export const HOOK_RULES: Readonly<Record<(typeof RULE_OF)[keyof Hooks], string>>
   'HOOK-POST': 'post makes one effect for a key, of its act and out of its hold, and says only what is so.',
   'HOOK-RELEASE':
     'release ends the hold of its key and no other. It is done only if no hold is left, and none can come.',
-  'HOOK-LOOKUP': 'lookUp changes nothing. It is done only if the effect exists, and absent only if it does not.',
+  'HOOK-LOOKUP': 'lookup changes nothing. It is done only if the effect exists, and absent only if it does not.',
   'HOOK-REVERSE': 'reverse undoes the effect of its parent once for a key, by its own act, and says only what is so.',
 };
 
-const counted = ({ held = '?', posted = '?' }: { readonly [name in keyof Count]?: unknown }): string =>
-  `holds: ${held}, effects: ${posted}`;
+export const PHASE_AFTER = { reserve: 'held', post: 'posted', release: 'released', lookUp: 'posted' } as const;
+
+const callText = (called: Called): string => `${nameOf(called)}(${called.order.name})`;
+
+function counted({ held, posted }: Count): string {
+  const some = (count: number | undefined, noun: string): readonly string[] =>
+    count === undefined ? [] : [`${count || 'no'} ${noun}${count > 1 ? 's' : ''}`];
+  return `the books have ${[...some(held, 'hold'), ...some(posted, 'effect')].join(' and ')} for that key`;
+}
 
 /** What a call has done at the provider. `compared`: the members of the act that the provider keeps. */
-export function judgeChanges({ hook, order, sent }: Called, compared: readonly string[]): Breach | undefined {
+export function judgeChanges(called: Called, compared: readonly string[]): Breach | undefined {
+  const { hook, order, sent } = called;
   const { call, phase } = order;
   for (const { entry, to, isOwn } of sent.flatMap(({ changes }) => changes)) {
-    if (!isOwn) return { hook, code: 'hooks/wrong-thing', saw: `${hook} changed what belongs to another key` };
+    if (!isOwn)
+      return { hook, code: 'hooks/wrong-thing', saw: `${callText(called)} changed what belongs to another key` };
     /** A post that has answered unknown may go on in the background. */
     if (hook === 'lookUp' && phase === 'posting') continue;
     if (hook === 'lookUp' || (to === 'stands' && hook !== 'post'))
       return {
         hook,
         code: 'hooks/wrong-step',
-        saw: `${hook} ${to === 'stands' ? 'made the effect' : 'changed a hold'}`,
+        saw: `${callText(called)} ${to === 'stands' ? 'made the effect' : 'changed a hold'}`,
       };
     if (hook === 'release' || to === 'gone') continue;
     if (order.parent !== undefined && entry.reverses === undefined)
@@ -74,7 +88,73 @@ export function judgeAnswer(called: Called, before: Count, after: Count, mayLag:
   const code = untruthOf(called, before, after, mayLag);
   if (code === undefined) return undefined;
   const isShared = code !== 'hooks/twice' && sent.some((each) => each.isShared && each.fault === undefined);
-  return { hook, code: isShared ? 'hooks/key-shared' : code, saw: `${hook} answers ${outcome}; ${counted(after)}` };
+  const isRepeat = called.phaseBefore === PHASE_AFTER[hook] && hook !== 'lookUp';
+  const got = `${isRepeat ? 'A repeated ' : ''}${callText(called)} returned "${outcome}"`;
+  const books = after.isInferred === true ? '' : `, and ${counted(after)}`;
+  const saw = `${got}${books}. Expected ${expectedFor(code, hook)}.`;
+  return withDoubt({ hook, code: isShared ? 'hooks/key-shared' : code, saw }, called.order, after);
+}
+
+function expectedFor(code: Code, hook: HookName): string {
+  switch (code) {
+    case 'hooks/twice':
+      return 'at most one hold or one effect';
+    case 'hooks/revived':
+    case 'hooks/hold-left':
+      return 'no hold';
+    case 'hooks/wrong-step':
+      return 'no effect';
+    case 'hooks/look-up-lags':
+    case 'hooks/refused-without-reason':
+      return '"done"';
+    case 'hooks/done-without-effect':
+      return hook === 'lookUp' ? '"absent"' : `"done" only with ${hook === 'reserve' ? 'a hold' : 'an effect'}`;
+    default:
+      return '"unknown", since a request to the provider had failed';
+  }
+}
+
+/** Of a hook that has given no definite response in all its tries. */
+export function judgeLastTry(called: Answered, count: Count): Breach {
+  const { hook, order, outcome, why, sent, thrown } = called;
+  const withoutFault = 'No fault was injected into this call.';
+  if (thrown !== undefined)
+    return {
+      hook,
+      code: 'hooks/throws',
+      saw: `${callText(called)} threw ${thrownText(thrown)}. ${withoutFault}`,
+      thrown,
+    };
+  const isShared = sent.some((each) => each.isShared);
+  const code = order.isDeclined ? 'hooks/refusal-not-told' : isShared ? 'hooks/key-shared' : 'hooks/never-clear';
+  const got = `${callText(called)} still returned "${outcome}"${why ? ` (${why})` : ''} at its last try`;
+  return withDoubt({ hook, code, saw: `${got}. Expected a definite response. ${withoutFault}` }, order, count);
+}
+
+/** Where no books are seen, a second reference is the only sign of a second effect. */
+export function judgeReference(called: Answered, { calls }: History): Breach | undefined {
+  const namesEffect = ({ hook, order, outcome, reference }: Called): boolean =>
+    hook === 'post' && order === called.order && outcome === 'done' && Boolean(reference);
+  const first = namesEffect(called) ? calls.find(namesEffect) : undefined;
+  if (first === undefined || first.reference === called.reference) return undefined;
+  const saw = `A repeated ${callText(called)} returned the reference ${called.reference}. Expected ${first.reference} again.`;
+  return { hook: 'post', code: 'hooks/twice', saw };
+}
+
+/** The hook to repair. No earlier call explains an act that was changed, and the suspect's own exception says more than the suspicion. */
+export function attributed(breach: Breach, order: Order | undefined, suspect: Suspect | undefined): Breach {
+  const hook = order?.parent !== undefined && breach.hook === 'post' ? 'reverse' : breach.hook;
+  if (suspect === undefined || breach.code === 'hooks/other-act') return { ...breach, hook };
+  return breach.code === 'hooks/throws' && suspect.hook === hook ? { ...breach, hook } : { ...breach, ...suspect };
+}
+
+export function reasonFor({ hook, code, thrown }: Breach, events: readonly number[]): Reason {
+  if (code !== 'hooks/throws') return reason(code, { hook }, events);
+  return reason(
+    code,
+    { hook, exception: thrown ? thrownText(thrown) : '', stack: thrown?.stack.join(', ') ?? '' },
+    events,
+  );
 }
 
 function untruthOf(
@@ -114,25 +194,31 @@ export function withDoubt(breach: Breach, { outlived, phase }: Order, { held }: 
   const hasFailed = breach.code === 'hooks/refused-without-reason' || breach.code === 'hooks/never-clear';
   const mayBeLost = outlived === 'a wait' || (outlived === 'a kill' && held === undefined);
   return breach.hook === 'post' && phase === 'posting' && hasFailed && mayBeLost
-    ? { hook: 'post', code: 'hooks/hold-not-posted', saw: `after ${outlived}, ${breach.saw}` }
+    ? { hook: 'post', code: 'hooks/hold-not-posted', saw: `After ${outlived}, ${breach.saw}` }
     : breach;
 }
 
 /** What must stay so between calls. */
-export function judgeBooks({ phase }: Order, count: Count): Breach | undefined {
+export function judgeBooks({ phase, name }: Order, count: Count): Breach | undefined {
   const { held, posted, gone = 0 } = count;
-  const breach = (hook: HookName, code: Code, when: string): Breach => ({
+  const breach = (hook: HookName, code: Code, when: string, expected: string): Breach => ({
     hook,
     code,
-    saw: `${when}; ${counted(count)}`,
+    saw: `${when}, and now ${counted(count)}. Expected ${expected}.`,
   });
-  if ((posted ?? 0) > 1) return breach('post', 'hooks/twice', 'a late request has arrived');
-  if ((held ?? 0) > 1) return breach('reserve', 'hooks/twice', 'a late request has arrived');
+  const [late, released, done] = [
+    `A late request for ${name} has arrived`,
+    `${name} was released`,
+    `${name} was posted`,
+  ];
+  const isHeld = (held ?? 0) > 0;
+  if ((posted ?? 0) > 1) return breach('post', 'hooks/twice', late, 'one effect');
+  if ((held ?? 0) > 1) return breach('reserve', 'hooks/twice', late, 'one hold');
   /** The release has closed the key, so a further hold is the reserve's doing. */
-  if (phase === 'released' && (held ?? 0) > 0 && gone > 0)
-    return breach('reserve', 'hooks/revived', 'a hold was voided, and another one stands');
-  if (phase === 'released' && (held ?? 0) > 0) return breach('release', 'hooks/overtaken', 'release was done');
-  if (phase === 'held' && held === 0) return breach('reserve', 'hooks/hold-ends-early', 'reserve was done');
-  if (phase === 'posted' && posted === 0) return breach('post', 'hooks/forgotten', 'post was done');
-  return phase === 'posted' && (held ?? 0) > 0 ? breach('post', 'hooks/hold-left', 'post was done') : undefined;
+  if (phase === 'released' && isHeld && gone > 0) return breach('reserve', 'hooks/revived', released, 'no new hold');
+  if (phase === 'released' && isHeld) return breach('release', 'hooks/overtaken', released, 'no hold');
+  if (phase === 'held' && held === 0)
+    return breach('reserve', 'hooks/hold-ends-early', `${name} was reserved`, 'its hold');
+  if (phase === 'posted' && posted === 0) return breach('post', 'hooks/forgotten', done, 'its effect');
+  return phase === 'posted' && isHeld ? breach('post', 'hooks/hold-left', done, 'no hold') : undefined;
 }

@@ -34,11 +34,11 @@ const TIMED_KILLS: readonly TimedKill[] = [
 /** Repeats a call that may have been killed, and takes its order to the end. */
 async function recover(trial: HooksTrial, { hook, order, outcome }: Called): Promise<void> {
   /** Of a call that had ended, the cases with restarts say more. */
-  if (outcome === 'unknown') trial.suspect = { hook, code: 'hooks/half-done' };
-  await trial.finish(hook, order);
-  if (hook === 'release') await expectReleased(trial, order, 'hooks/hold-left');
-  else await trial.finish('lookUp', await ended(trial, order, 'post'));
-  trial.suspect = undefined;
+  await trial.blaming(outcome === 'unknown' ? { hook, code: 'hooks/half-done' } : undefined, async () => {
+    await trial.finish(hook, order);
+    if (hook === 'release') await expectReleased(trial, order, 'hooks/hold-left');
+    else await trial.finish('lookUp', await ended(trial, order, 'post'));
+  });
 }
 
 async function killAtMoments(trial: HooksTrial, hook: Write, usualMs: number): Promise<void> {
@@ -47,14 +47,16 @@ async function killAtMoments(trial: HooksTrial, hook: Write, usualMs: number): P
     while (orders.length < calls) orders.push(await readyFor(trial, hook, {}));
     const spanMs = usualMs * (share ?? 0);
     const begun = momentsIn(spanMs, calls).map((ms) => sleep(ms));
-    const open = orders.map(async (order, index) => Promise.resolve(begun[index]).then(() => trial.ask(hook, order)));
+    const open = orders.map(async (order, index) =>
+      Promise.resolve(begun[index]).then(() => trial.driver.ask(hook, order)),
+    );
     const answers = Promise.all(open);
     /** A start that fails also fails the calls that wait for it, before they are awaited below. */
     answers.catch(() => {});
     await Promise.all(begun);
     /** The last pause counts from here, or a busy harness would kill before it has sent the calls. */
     await (share === undefined ? Promise.race(open) : sleep(Math.max(1, spanMs / calls)));
-    await trial.kill();
+    await trial.driver.kill();
     await trial.start();
     for (const called of await answers) await recover(trial, called);
   }
@@ -69,7 +71,7 @@ async function killAfterMany(trial: HooksTrial, count: number): Promise<void> {
   for (let index = 2; index < count; index++)
     await ended(trial, await held(trial, {}), trial.canReserve ? 'release' : 'post');
   const last = await ended(trial, await held(trial, {}), 'post');
-  await trial.kill();
+  await trial.driver.kill();
   for (const order of [first, last]) await trial.finish('lookUp', order);
 }
 
@@ -84,7 +86,7 @@ export async function killAtWork(trial: HooksTrial): Promise<void> {
     if (points.length === 0) await killAtMoments(trial, hook, ms);
     for (const point of points) {
       const order = await readyFor(trial, hook);
-      await recover(trial, await breakpoints.killAt(point, () => trial.ask(hook, order)));
+      await recover(trial, await breakpoints.killAt(point, () => trial.driver.ask(hook, order)));
     }
   }
   /** The killed calls may have been many writes already. */

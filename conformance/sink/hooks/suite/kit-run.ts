@@ -12,8 +12,9 @@ import { ReferenceSink } from '../../../../kit/sink/reference-sink.ts';
 import { define, type HooksCase } from './cases.ts';
 import { faultsFor, PROVIDER_FAULTS } from './fault-cases.ts';
 import type { Order } from './history.ts';
+import { PAUSES_MS } from './retries.ts';
 import { ended, expectReleased } from './steps.ts';
-import { type HooksTrial, type Learnt, PAUSES_MS } from './trial.ts';
+import type { HooksTrial, Learnt } from './trial.ts';
 
 const scenarioSchema = z.strictObject({
   decisions: z
@@ -35,16 +36,20 @@ const [RETRIES, RETRY_MS] = [6, 2_000];
 async function expectToReserve(trial: HooksTrial): Promise<void> {
   for (const pause of PAUSES_MS) {
     await sleep(pause);
-    const order = trial.order({});
+    const order = trial.driver.order({});
     const { outcome } = await trial.call('reserve', order);
     await ended(trial, order, 'release');
     if (outcome === 'done') return;
   }
-  trial.report({ hook: 'reserve', code: 'hooks/never-clear', saw: 'reserve is never done at once' }, undefined, true);
+  trial.report(
+    { hook: 'reserve', code: 'hooks/never-clear', saw: 'reserve never returned "done" at the first call for a key' },
+    undefined,
+    true,
+  );
 }
 
 async function play(trial: HooksTrial, { decisions }: Scenario, injector: Injector<string>): Promise<void> {
-  const orders = decisions.map((_, index) => trial.order(index === 0 ? undefined : {}));
+  const orders = decisions.map((_, index) => trial.driver.order(index === 0 ? undefined : {}));
   const late: (() => Promise<unknown>)[] = [];
   const wireFaults = Object.keys(WIRE_FAULTS).filter(
     (name) => name !== 'restart' || trial.options.target.cannotCrash === null,
@@ -53,7 +58,7 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
   const carry = async (hook: HookName, call: HookCall): Promise<Heard> => {
     const order = Object.assign(orders.find(({ name }) => name === call.childId) as Order, { call });
     const fault = injector.at(`${order.name} ${hook}`, wireFaults) as keyof typeof WIRE_FAULTS | undefined;
-    if (fault === 'restart') await trial.kill();
+    if (fault === 'restart') await trial.driver.kill();
     if (fault === 'call-late') late.push(() => trial.call(hook, Object.assign(order, { call })));
     const plan = () => {
       const due = injector.at(
@@ -64,10 +69,10 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
     };
     const heard = fault === 'call-late' ? undefined : await trial.call(hook, order, plan);
     if (heard !== undefined && fault !== 'answer-lost') return heard;
-    trial.say(
-      'kit',
+    trial.driver.note(
       'fault',
-      `the kit gets no answer from ${hook} for ${order.name}${heard ? '' : ': the call is still on its way'}`,
+      `the kit gets no answer from ${hook.toLowerCase()} for ${order.name}${heard ? '' : ': the call is still on its way'}`,
+      order,
     );
     return { outcome: 'unknown' };
   };

@@ -1,7 +1,6 @@
 /** Hooks that keep their own books may rightly refuse an order, because the stock or the funds are used up. */
 import { NotReached } from '../../../../io/could-not-run.ts';
-import type { Heard } from '../../../../kit/hooks/wire.ts';
-import type { Called, Count } from './history.ts';
+import type { Answered, Called, Count } from './history.ts';
 
 /** Whether the hook that begins an order has refused one that has neither a hold nor an effect. */
 export function isRefusalOfNewOrder({ hook, order, outcome }: Called, after: Count, canReserve: boolean): boolean {
@@ -11,7 +10,7 @@ export function isRefusalOfNewOrder({ hook, order, outcome }: Called, after: Cou
 }
 
 /** `accepted`: how many orders of the case are held or posted. */
-export function lackOfFunds({ hook, response }: Called & Heard, accepted: number): NotReached {
+export function lackOfFunds({ hook, response }: Answered, accepted: number): NotReached {
   const shown = response === undefined ? '' : ` (${response})`;
   const orders = accepted === 1 ? '1 order' : `${accepted} orders`;
   return new NotReached(

@@ -20,7 +20,7 @@ export async function tryLoneAbort(trial: HooksTrial): Promise<void> {
   const binding = trial.source.file?.binding;
   /** The routes of a preset are those of a provider, and not the vendor's. */
   if (binding === undefined || trial.source.file?.own === undefined) return;
-  await trial
+  await trial.driver
     .aside(() => abortThenPrepare(trial, binding))
     .catch((error: Error) => {
       /** An abort that needs the id from its prepare cannot overtake that. */
@@ -29,12 +29,12 @@ export async function tryLoneAbort(trial: HooksTrial): Promise<void> {
 }
 
 async function abortThenPrepare(trial: HooksTrial, binding: Binding): Promise<void> {
-  const order = trial.order({});
-  const routes = new Routes(binding, await trial.rig.connection.start(), order.call, timeoutSignal(LIMIT_MS));
+  const order = trial.driver.order({});
+  const routes = new Routes(binding, await trial.driver.rig.connection.start(), order.call, timeoutSignal(LIMIT_MS));
   const { status } = await routes.request('abort');
   /** A coordinator repeats an abort until it succeeds, and may so end the late hold. */
   if (status >= 300) return void trial.unseen.add(untested(`an abort without a hold gets HTTP ${status}`));
-  await trial.ask('reserve', order);
+  await trial.driver.ask('reserve', order);
   if (!(await routes.states()).includes('held')) return;
   trial.warn(NEEDS_THE_KIT);
   await answered(trial, 'release', order);

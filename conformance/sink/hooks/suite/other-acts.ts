@@ -32,23 +32,23 @@ function replaced(value: unknown, old: unknown, other: unknown): unknown {
 
 export async function otherActs(trial: HooksTrial): Promise<void> {
   const first = await posted(trial);
-  const kept = leavesOf(await trial.records(first));
+  const kept = leavesOf(await trial.driver.records(first));
   let isCompared = false;
   for (const [name, value] of leavesOf(first.call.act, 'act')) {
     /** A short value may be there by chance. */
     const [place] =
       kept.find(([at, is]) => isSame(is, value) && (lastOf(at) === lastOf(name) || String(is).length > 3)) ?? [];
     for (const other of place === undefined ? [] : othersFor(name, value)) {
-      const order = trial.order();
+      const order = trial.driver.order();
       order.call = { ...order.call, act: Object(replaced(first.call.act, value, other)) };
       for (const hook of trial.canReserve ? (['reserve', 'post'] as const) : (['post'] as const)) {
-        const called = await trial.ask(hook, order);
+        const called = await trial.driver.ask(hook, order);
         if (called.outcome !== 'done') break;
         order.call = {
           ...order.call,
           reservationReference: hook === 'reserve' ? (called.reference ?? '') : order.call.reservationReference,
         };
-        const got = new Map(leavesOf(await trial.records(order)));
+        const got = new Map(leavesOf(await trial.driver.records(order)));
         const is = got.get(place ?? '');
         /** A hold may not have the member yet. */
         if (is === undefined || (hook === 'reserve' && !isSame(is, value))) continue;

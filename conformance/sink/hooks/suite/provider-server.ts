@@ -9,12 +9,7 @@ import { sleep, within } from '../../../../io/clock.ts';
 import { keyOf } from '../../../../kit/sink/provider-key.ts';
 import type { TimelineEvent } from '../../../../properties/results/timeline.ts';
 import type { Books, Entry } from './books.ts';
-import type { Called, Fault, Order, Sent } from './history.ts';
-
-interface Witness {
-  say(called: Called, kind: TimelineEvent['kind'], text: string): void;
-  kill(): Promise<void>;
-}
+import type { Called, Fault, History, Order, Sent } from './history.ts';
 
 /** Long enough for calls that began together to meet. */
 const SLOW_MS = 150;
@@ -24,11 +19,10 @@ const CHANGED = { draft: '', held: 'a hold is MADE', stands: 'it TAKES EFFECT', 
 
 export class ProviderServer extends OutlivingServer {
   readonly books: Books;
-  /** In the order in which they began. */
-  readonly calls: Called[] = [];
   /** Several orders were open, and a request named none of them. */
   isAmbiguous = false;
-  private witness!: Witness;
+  private history: History = { orders: [], calls: [], events: [] };
+  private killHooks: () => Promise<void> = async () => {};
   private readonly owners = new Map<Entry | string, Order>();
   private readonly late: (() => Promise<unknown>)[] = [];
 
@@ -37,10 +31,10 @@ export class ProviderServer extends OutlivingServer {
     this.books = books;
   }
 
-  /** A trial begins. */
-  serve(witness: Witness): void {
-    this.witness = witness;
-    this.calls.length = 0;
+  /** A trial begins, whose history gets the requests. */
+  serve(history: History, killHooks: () => Promise<void>): void {
+    this.history = history;
+    this.killHooks = killHooks;
   }
 
   get url(): string {
@@ -53,7 +47,7 @@ export class ProviderServer extends OutlivingServer {
 
   /** Without those that were made where no reserve has asked, such as the mark of a release under a wrong id. */
   endedHoldsOf(order: Order): readonly Entry[] {
-    const calls = this.calls.filter((each) => each.order === order);
+    const calls = this.history.calls.filter((each) => each.order === order);
     const paths = calls.flatMap(({ hook, sent }) => (hook === 'reserve' ? sent.map(({ path }) => path) : []));
     const changes = calls
       .flatMap(({ sent }) => sent)
@@ -81,6 +75,8 @@ export class ProviderServer extends OutlivingServer {
     const fault = called.outcome === undefined ? called.plan?.(called.sent.length, method !== 'GET') : undefined;
     const sent: Sent = { path: request.path, fault, isWrite: method !== 'GET', changes: [], isShared };
     called.sent.push(sent);
+    const record = (kind: TimelineEvent['kind'], text: string) =>
+      this.history.events.push({ type: 'request', called, kind, text });
     const carryOut = async (verb: string, ending?: string) => {
       const before = this.books.entries.map(({ state }) => state);
       const reply = await this.books.carryOut(request, order.isDeclined === true);
@@ -94,7 +90,7 @@ export class ProviderServer extends OutlivingServer {
         change &&
         `${CHANGED[change.to]}${change.isOwn ? '' : ` for ${this.owners.get(change.entry.reverses ?? change.entry)?.name}`}; `;
       const text = `${verb} ${method} ${url}: ${did ?? ''}${ending ?? `answered ${reply.status}`}`;
-      this.witness.say(called, change === undefined ? 'message' : 'effect', text);
+      record(change === undefined ? 'message' : 'effect', text);
       return reply;
     };
     let truth = jsonReply(200, {});
@@ -105,9 +101,9 @@ export class ProviderServer extends OutlivingServer {
         if (effect === 'late') this.late.push(() => carryOut('had sent', 'it arrives only now'));
         else truth = await carryOut('sends', text || undefined);
       },
-      kill: () => this.witness.kill(),
+      kill: () => this.killHooks(),
       answer: ({ effect, reply, text }) => {
-        if (effect !== 'now') this.witness.say(called, 'fault', `sends ${method} ${url}: ${text}`);
+        if (effect !== 'now') record('fault', `sends ${method} ${url}: ${text}`);
         return reply === 'silence' && within(called.ended, SILENT_MS);
       },
     });
@@ -124,10 +120,10 @@ export class ProviderServer extends OutlivingServer {
     const namedIn = (calls: readonly Called[]): Called | undefined =>
       calls.find(({ order }) => text.includes(keyOf(order.call))) ??
       calls.find(({ order }) => this.books.compared.length > 0 && words.includes(String(order.call.act.amount)));
-    const open = this.calls.filter(({ outcome }) => outcome === undefined);
-    const unclear = this.calls.filter(({ hook, order }) => hook === 'post' && order.phase === 'posting');
+    const open = this.history.calls.filter(({ outcome }) => outcome === undefined);
+    const unclear = this.history.calls.filter(({ hook, order }) => hook === 'post' && order.phase === 'posting');
     const named = namedIn(open) ?? (method === 'POST' ? namedIn(unclear) : undefined);
-    const last = open.at(-1) ?? this.calls.at(-1);
+    const last = open.at(-1) ?? this.history.calls.at(-1);
     this.isAmbiguous ||= named === undefined && open.some(({ order }) => order !== last?.order);
     return open.length > 1 && open.every(({ order }) => order === named?.order) ? last : (named ?? last);
   }

@@ -39,9 +39,9 @@ async function expectNoHold(trial: HooksTrial, order: Order, calls: readonly Cal
 /** Both calls pile up behind one for another key, so hooks with one thread begin them together, however slowly they are sent. */
 async function meetBehindAnother(trial: HooksTrial, breakpoints: Breakpoints): Promise<void> {
   for (const hooks of BOTH_ORDERS) {
-    const [ahead, order] = [trial.order(), trial.order({})];
-    const callAhead = () => trial.ask('reserve', ahead);
-    const callBoth = () => Promise.all(hooks.map((hook) => trial.ask(hook, order)));
+    const [ahead, order] = [trial.driver.order(), trial.driver.order({})];
+    const callAhead = () => trial.driver.ask('reserve', ahead);
+    const callBoth = () => Promise.all(hooks.map((hook) => trial.driver.ask(hook, order)));
     const [, both] = await breakpoints.overlapAt(1, callAhead, callBoth);
     await ended(trial, ahead, 'release');
     await expectNoHold(trial, order, both);
@@ -50,12 +50,12 @@ async function meetBehindAnother(trial: HooksTrial, breakpoints: Breakpoints): P
 
 async function meetAtChanges(trial: HooksTrial, breakpoints: Breakpoints): Promise<void> {
   for (const [first, second] of BOTH_ORDERS) {
-    const undisturbed = trial.order();
-    const changes = await breakpoints.changesOf(() => trial.ask(first, undisturbed));
+    const undisturbed = trial.driver.order();
+    const changes = await breakpoints.changesOf(() => trial.driver.ask(first, undisturbed));
     await ended(trial, undisturbed, 'release');
     for (const point of breakpoints.pointsAmong(changes, first, MOST_STOPPED_CALLS)) {
-      const order = trial.order();
-      const callOf = (hook: Write) => () => trial.ask(hook, order);
+      const order = trial.driver.order();
+      const callOf = (hook: Write) => () => trial.driver.ask(hook, order);
       await expectNoHold(trial, order, await breakpoints.overlapAt(point, callOf(first), callOf(second)));
     }
   }
@@ -64,10 +64,10 @@ async function meetAtChanges(trial: HooksTrial, breakpoints: Breakpoints): Promi
 async function meetAtMoments(trial: HooksTrial): Promise<void> {
   for (const [first, second] of BOTH_ORDERS)
     for (const [ms, plan] of await meetingsOf(trial, first)) {
-      const order = trial.order();
-      const open = trial.ask(first, order, plan);
+      const order = trial.driver.order();
+      const open = trial.driver.ask(first, order, plan);
       if (ms > 0) await sleep(ms);
-      await expectNoHold(trial, order, await Promise.all([open, trial.ask(second, order)]));
+      await expectNoHold(trial, order, await Promise.all([open, trial.driver.ask(second, order)]));
     }
 }
 
@@ -88,13 +88,13 @@ export async function lookUpMeetsPost(trial: HooksTrial): Promise<void> {
     const open = trial.call('post', order, plan);
     const meanwhile = async (): Promise<void> => {
       await sleep(ms);
-      const called = await trial.ask('lookUp', order);
-      if (called.outcome === 'done' && (await trial.count(order)).posted === 0)
+      const called = await trial.driver.ask('lookUp', order);
+      if (called.outcome === 'done' && (await trial.driver.count(order)).posted === 0)
         trial.report(
           {
             hook: 'lookUp',
             code: 'hooks/done-without-effect',
-            saw: 'lookUp is done before the post has had its effect',
+            saw: `lookup(${order.name}) returned "done" before the post had its effect. Expected "absent".`,
           },
           called,
         );

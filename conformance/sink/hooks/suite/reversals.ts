@@ -9,7 +9,7 @@ import type { HooksTrial } from './trial.ts';
 /** It gives back a little less, so that its own act can be told from that of its parent. */
 export function reversalOf(trial: HooksTrial, parent: Order): Order {
   const { act, compositeId, childId, handleId, reservationId } = parent.call;
-  const order = trial.order({
+  const order = trial.driver.order({
     act: trial.callsProvider ? { ...act, amount: Number(act.amount) - 100 } : act,
     childId,
     holdMs: 0,
@@ -28,12 +28,12 @@ const unsure = async (trial: HooksTrial): Promise<Order> => unconfirmed(trial, '
 /** A module does not declare `reverse` for the test, and may have written it for other routes, acts or books. */
 async function reversesElsewhere(trial: HooksTrial): Promise<boolean> {
   const order = await ready(trial);
-  const { sent, outcome, why } = await trial.ask('post', order);
+  const { sent, outcome, why } = await trial.driver.ask('post', order);
   if (sent.length > 0) return !sent.some(({ path }) => path.startsWith('/refunds'));
   /** That may be a bug, or a provider that the test cannot reach. */
   if (outcome === 'unknown')
     trial.warn(`reverse fails before any request to the test provider, and is not tested${why ? `: ${why}` : ''}`);
-  return outcome !== 'done' || (await trial.ask('lookUp', order)).outcome === 'done';
+  return outcome !== 'done' || (await trial.driver.ask('lookUp', order)).outcome === 'done';
 }
 
 export async function reversals(trial: HooksTrial): Promise<void> {
@@ -46,14 +46,14 @@ export async function reversals(trial: HooksTrial): Promise<void> {
     'post',
   );
   for (const order of [reversalOf(trial, parent), reversalOf(trial, twin)]) {
-    if (trial.options.target.cannotCrash === null) await trial.kill();
+    if (trial.options.target.cannotCrash === null) await trial.driver.kill();
     for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.finish(hook, order);
     await trial.call('post', order);
   }
   const order = await ready(trial);
   await trial.together([1, 2, 3].map(() => ['post', order, SLOW]));
   await ended(trial, order, 'post');
-  if (!trial.callsProvider) return;
+  if (!trial.callsProvider) return void trial.unseen.add('what reverse does to the books');
   const other = await posted(trial);
   await trial.finish('post', Object.assign(reversalOf(trial, other), { isDeclined: true } as const));
   await ended(trial, reversalOf(trial, other), 'post');
@@ -61,7 +61,7 @@ export async function reversals(trial: HooksTrial): Promise<void> {
   await acrossRestarts(trial, 'post', ready);
   await meetSilence(trial, 'post', ready);
   const open = await unsure(trial);
-  trial.passDay();
+  trial.driver.passDay();
   await ended(trial, open, 'post');
   if ((await trial.call('lookUp', await unsure(trial))).sent.length > 0) {
     await meetFaults(trial, 'lookUp', [unsure]);

@@ -14,9 +14,10 @@ import { HOOKS_FILE, type Source } from '../file.ts';
 import { boundText } from './binding-text.ts';
 import { HOOKS_CASES, NEEDS } from './cases.ts';
 import { SharedServer } from './database-server.ts';
+import { SIGHTS, type Sight } from './history.ts';
 import { HOOK_RULES } from './judge.ts';
 import { KIT_GENERATOR } from './kit-run.ts';
-import { type HooksTarget, HooksTrial, SIGHTS, type Sight } from './trial.ts';
+import { type HooksTarget, HooksTrial } from './trial.ts';
 
 const FORMS = 'write hooks:COMMAND, hooks:stdio:COMMAND, hooks:http://…, hooks:module:FILE or hooks:FILE.json';
 
@@ -85,19 +86,26 @@ function givenTarget(name: string, value: object): Parsed<Target> {
   return parsed(withSharedState(target, 'hooks:module:FILE'));
 }
 
+const SEEN: Readonly<Record<Sight, string>> = {
+  'test provider': 'Their holds and effects are checked at the test provider.',
+  mock: 'Their holds and effects are checked at the mock of their provider.',
+  list: 'Their holds and effects are read through "list".',
+  answers: 'Only their return values can be checked.',
+};
+
 const UNSEEN: Readonly<Record<Sight, string>> = {
-  'test provider': 'replaced: the provider; what yours does with keys, expiry and late requests is not seen',
-  mock: 'replaced: the provider, by the mock of the effects file; when its holds expire is not seen, nor forgotten keys without a preset',
+  'test provider': 'what your real provider does with keys, expiry and late requests. The test provider took its place',
+  mock: 'when the holds of your real provider expire, and without a preset whether it forgets keys. A mock took its place',
   list: 'faults behind the hooks, and when holds expire: only their own "list" was read',
   answers:
-    'holds, effects and amounts, and so a second effect: the hooks call no provider of the harness, and are the only witness; an effects file with "list" shows their books',
+    'the books, and so a second effect: only return values were checked. An effects file with "list" shows the books',
 };
 
 const [PLAIN] = HOOKS_CASES;
 
 export const HOOKS = defineRole({
   name: 'hooks',
-  suite: '0.4',
+  suite: '0.5',
   cases: HOOKS_CASES,
   requirements: REQUIREMENTS,
   rules: HOOK_RULES,
@@ -139,10 +147,10 @@ export const HOOKS = defineRole({
     canReserve: z.boolean().default(false),
     unseen: z.array(z.string()).readonly().default([]),
   }),
-  open: (options, learnt) => new HooksTrial(options, learnt.sight),
+  open: (options, learnt, each) => new HooksTrial(options, learnt.sight, each?.needs.includes('provider')),
   notApplicable: ({ needs }, trial) => needs.map((each) => NEEDS[each](trial)).find((why) => why !== null) ?? null,
   async play(each, trial) {
-    await each.run(trial).finally(() => {
+    await trial.unlessMute(each.run(trial)).finally(() => {
       if (each === PLAIN && trial.failures.length > 0) trial.hopeless = `repair ${each.id} first`;
     });
   },
@@ -150,22 +158,22 @@ export const HOOKS = defineRole({
     const binding = trial.source.file?.binding;
     if (binding) for (const route of binding.routes) note(`binding of ${route.verb}`, true, boundText(route, binding));
     await trial.start();
-    note('start', true, `the hooks run, and are seen by: ${trial.sight}`);
+    note('start', true, `The hooks started. ${SEEN[trial.driver.sight ?? 'answers']}`);
     await PLAIN?.run(trial).catch((error: unknown) => (trial.failures.length > 0 ? undefined : Promise.reject(error)));
     const fix = `\`finality test sink\` with --case ${PLAIN?.id} shows its calls, the cause and a fix`;
     /** Such an answer is no lie, and no success either. If a clear one never follows, that is a failed check of its own. */
     const checks = trial.checks.filter(({ ok, saw }) => !(ok && / answers (unknown|not now)$/.test(saw)));
     for (const { clause, ok, saw } of checks) note(clause, ok, saw, fix);
   },
-  learn: ({ sight, canReserve, unseen }) => ({ sight, canReserve, unseen: [...unseen] }),
-  summary: ({ sight, canReserve, unseen }) => ({
+  learn: ({ driver: { sight }, canReserve, unseen }) => ({ sight, canReserve, unseen: [...unseen] }),
+  summary: ({ sight, canReserve, unseen }, { judged }) => ({
     profile: sight === null ? null : canReserve ? 'strict' : 'mitigation',
     limitations: [
-      "the protocol: it was the sink kit's, and only the hooks were the vendor's; the result holds for them behind the kit or the sidecar",
       ...(sight === null ? [] : [UNSEEN[sight]]),
+      ...(judged.includes('hooks-balance') ? [] : ['balances that the hooks keep']),
       ...[...unseen].sort(),
-      'balances that the hooks keep, if the case hooks-balance is skipped; without "always", all but the free funds',
-      'compensations, if the case hooks-reverse is skipped; without the test provider, what reverse does to the books',
+      ...(judged.includes('hooks-reverse') ? [] : ['compensations by the hook reverse']),
+      'the hooks without the sink kit or the sidecar, which runs the protocol for them',
       WITHOUT_POWER_LOSS,
     ],
   }),

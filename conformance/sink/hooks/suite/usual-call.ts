@@ -14,7 +14,7 @@ export interface UsualCall {
 }
 
 export const readyFor = async (trial: HooksTrial, hook: Write, beside?: object): Promise<Order> =>
-  hook === 'reserve' ? trial.order(beside) : held(trial, beside);
+  hook === 'reserve' ? trial.driver.order(beside) : held(trial, beside);
 
 /** Without breakpoints it sees no changes. */
 export async function measured(call: () => Promise<unknown>, breakpoints?: Breakpoints): Promise<UsualCall> {
@@ -27,7 +27,7 @@ export async function measured(call: () => Promise<unknown>, breakpoints?: Break
 export async function usualCall(trial: HooksTrial, hook: Write, breakpoints?: Breakpoints): Promise<UsualCall> {
   const once = async (): Promise<UsualCall> => {
     const order = await readyFor(trial, hook);
-    const call = await measured(() => trial.ask(hook, order), breakpoints);
+    const call = await measured(() => trial.driver.ask(hook, order), breakpoints);
     await ended(trial, order, hook === 'post' ? hook : 'release');
     return call;
   };

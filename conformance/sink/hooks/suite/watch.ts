@@ -23,7 +23,7 @@ export interface Watch {
   during(work: () => Promise<unknown>): Promise<readonly Change[]>;
   /** Stops the call before the `nth` change from now on, counted from 1. Undefined if the work ends before that change. */
   holdBefore(nth: number, work: Promise<unknown>): Promise<Stop | undefined>;
-  /** Lines for `Not seen`: if a call has changes, and as a clause if it has none. */
+  /** Lines for `Not tested`: if a call has changes, and as a clause if it has none. */
   readonly unseenWithChanges: string;
   readonly whyNoChanges: string;
 }

@@ -1,0 +1,209 @@
+/** Calls a vendor's hooks, kills them and reads their books. It records all of that in a history, and judges nothing. */
+import { createHash } from 'node:crypto';
+import type { TrialOptions } from '../../../../harness/trial.ts';
+import { preciseTime, sleep } from '../../../../io/clock.ts';
+import { Unanswered } from '../../../../io/could-not-run.ts';
+import { formOf, hear } from '../../../../kit/hooks/wire.ts';
+import { type HookCall, type HookName, hookFor, type Outcome } from '../../../../kit/sink/hooks.ts';
+import {
+  type Answered,
+  type Called,
+  type Count,
+  type History,
+  isClear,
+  type Order,
+  type Plan,
+  type Sight,
+} from './history.ts';
+import type { ProviderServer } from './provider-server.ts';
+import { isMute, MAX_TRYING_MS, PAUSES_MS, TIMEOUT_MS } from './retries.ts';
+import { type Hooked, inOtherRig, Rig } from './rig.ts';
+
+const MUTE = 'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';
+
+/** The call of one hook, with the keys that the kit would give it. */
+function callFor(hook: HookName, call: HookCall, canReserve: boolean): HookCall {
+  const { idempotencyKey, reservationId: key, handleId } = call;
+  if (idempotencyKey !== '') return call;
+  if (!canReserve || call.parent !== undefined) return { ...call, idempotencyKey: key, reservationId: '' };
+  if (hook === 'reserve') return { ...call, idempotencyKey: key, reservationReference: '' };
+  return { ...call, idempotencyKey: hook === 'release' ? `release ${key}` : handleId };
+}
+
+export class HooksDriver {
+  readonly history: History = { orders: [], calls: [], events: [] };
+  readonly rig: Rig;
+  readonly provider: ProviderServer;
+  /** Null until the first start of a run. */
+  sight: Sight | null;
+  canReverse = false;
+  private readonly hooked: Hooked;
+  private readonly options: TrialOptions;
+  /** Nothing may start the hooks again before their folder is rolled back. */
+  private killing: Promise<void> | undefined;
+
+  /** `options.name` begins the ids of its orders. */
+  constructor(hooked: Hooked, options: TrialOptions, sight: Sight | null) {
+    this.hooked = hooked;
+    this.options = options;
+    this.sight = sight;
+    this.rig = options.spare?.take(Rig) ?? new Rig(hooked, options);
+    this.provider = this.rig.provider;
+    this.provider.serve(this.history, () => this.kill());
+  }
+
+  async start(): Promise<void> {
+    this.options.transcript?.keepLog(() => this.rig.log);
+    await this.rig.start();
+    this.canReverse = await this.rig.connection.canReverse();
+    this.sight ??= await this.findSight();
+  }
+
+  /** Hooks without a file may call the test provider or keep their own books. One order shows which. */
+  private async findSight(): Promise<Sight> {
+    const { file } = this.hooked.source;
+    if (file !== undefined) return file.provided ? 'mock' : file.own ? 'list' : 'answers';
+    const [order, deadline] = [this.order(), preciseTime() + MAX_TRYING_MS];
+    for (const hook of this.rig.canReserve ? (['reserve', 'post'] as const) : (['post'] as const))
+      for (const pause of PAUSES_MS) {
+        const { outcome } = await this.ask(hook, order);
+        if (this.history.calls.some(({ sent }) => sent.length > 0)) return 'test provider';
+        if (isClear(outcome) || preciseTime() > deadline) break;
+        await sleep(pause);
+      }
+    return 'answers';
+  }
+
+  get callsProvider(): boolean {
+    return this.sight === 'test provider' || this.sight === 'mock';
+  }
+
+  /** Whether a kill would break a call off. */
+  get isInCall(): boolean {
+    return this.killing === undefined && this.history.calls.some(({ endedAt }) => endedAt === undefined);
+  }
+
+  /** A failure shows only what follows. */
+  beginStory(): void {
+    this.history.events.length = 0;
+  }
+
+  /** The calls of this work are left out of the history. */
+  aside<T>(work: () => Promise<T>): Promise<T> {
+    const { events, calls } = this.history;
+    const [eventsBefore, callsBefore] = [events.length, calls.length];
+    return work().finally(() => {
+      events.splice(eventsBefore);
+      calls.splice(callsBefore);
+    });
+  }
+
+  /** Records what a case has brought about, as a sentence. Without an order it concerns all. */
+  note(kind: 'timer' | 'fault' | 'crash', text: string, order?: Order): void {
+    this.history.events.push({ type: 'note', kind, text, order });
+  }
+
+  /** A first order begins a new story. `beside` belongs to the same story. */
+  order(beside?: Partial<HookCall>): Order {
+    if (beside === undefined) this.beginStory();
+    const { name } = this.options;
+    const number = this.history.orders.length + 1;
+    const idOf = (kind: string): string => `${name}.${kind}-${number}`;
+    const call: HookCall = {
+      idempotencyKey: '',
+      reservationId: createHash('sha256').update(`${name} ${number}`).digest('hex').slice(0, 32),
+      reservationReference: '',
+      holdMs: 3_660_000,
+      act: this.hooked.source.file?.sample ?? { amount: 1900 + number, currency: 'EUR', account: `account-${number}` },
+      compositeId: idOf('composite'),
+      childId: idOf('child'),
+      handleId: idOf('handle'),
+      ...beside,
+    };
+    const order: Order = { name: `key-${number}`, call, phase: 'new' };
+    this.history.orders.push(order);
+    return order;
+  }
+
+  async ask(hook: HookName, order: Order, plan?: Plan): Promise<Answered> {
+    const { rig, history } = this;
+    const { transcript, power } = this.options;
+    await this.killing;
+    await rig.connection.start();
+    const [name, phaseBefore] = [hookFor(hook, order.call), order.phase];
+    if (hook === 'post' && order.phase !== 'posted') order.phase = 'posting';
+    if (hook === 'release' && order.phase !== 'released') order.phase = 'releasing';
+    const call = callFor(hook, order.call, rig.canReserve);
+    transcript?.note('>', { hook: name, fields: Object.fromEntries(new URLSearchParams(formOf(call))) });
+    const ended = hear(rig.connection.send, hook, call, TIMEOUT_MS);
+    const called: Called = { hook, order, phaseBefore, plan, sent: [], ended };
+    history.calls.push(called);
+    history.events.push({ type: 'call', called });
+    const heard = await ended;
+    called.endedAt = preciseTime();
+    if (hook !== 'lookUp' && isClear(heard.outcome)) power?.committed(rig.dataDir, `${name} answered ${heard.outcome}`);
+    await this.killing;
+    transcript?.note('<', { hook: name, ...heard });
+    const answered = Object.assign(called, heard);
+    history.events.push({ type: 'response', called: answered });
+    const { file, where } = this.hooked.source;
+    if ((file?.spec.run ?? where).startsWith('stdio:') && isMute(history)) throw new Unanswered(MUTE);
+    return answered;
+  }
+
+  /** What hooks that start in another folder say of this effect. It ends those of this trial, which may have a fixed port. */
+  async lookUpElsewhere({ call }: Order): Promise<Outcome> {
+    await this.rig.connection.kill();
+    const lookUp = callFor('lookUp', call, this.rig.canReserve);
+    const ask = ({ connection }: Rig) => hear(connection.send, 'lookUp', lookUp, TIMEOUT_MS);
+    return (await inOtherRig(this.hooked, ask)).outcome;
+  }
+
+  /** By the provider, else by the program's list, else by what the hooks have said so far. */
+  async count(order: Order): Promise<Count> {
+    const { provider, callsProvider } = this;
+    const seesHolds = callsProvider && provider.books.hasHolds;
+    const listed = seesHolds || order.parent ? undefined : await this.rig.list?.(order.call);
+    const said = order.phase === 'posting' ? undefined : Number(order.phase === 'posted');
+    return {
+      held: seesHolds ? provider.entriesOf(order, 'held').length : listed?.held,
+      gone: seesHolds ? provider.endedHoldsOf(order).length : listed?.gone,
+      posted: callsProvider ? provider.entriesOf(order, 'stands').length : (listed?.posted ?? said),
+      isInferred: !callsProvider && listed === undefined,
+    };
+  }
+
+  /** The fields of what stands or is held for an order. */
+  async records(order: Order): Promise<readonly unknown[]> {
+    if (!this.callsProvider) return (await this.rig.list?.(order.call))?.items ?? [];
+    return (['stands', 'held'] as const).flatMap((state) =>
+      this.provider.entriesOf(order, state).map(({ fields }) => fields),
+    );
+  }
+
+  passDay(): void {
+    this.note('timer', 'a day passes');
+    this.provider.books.passDay();
+  }
+
+  /** A call that is open gets no response, and the next one starts the hooks again. */
+  kill(): Promise<void> {
+    this.killing ??= this.killed().finally(() => {
+      this.killing = undefined;
+    });
+    return this.killing;
+  }
+
+  private async killed(): Promise<void> {
+    const { provider, rig } = this;
+    const { power } = this.options;
+    this.note('crash', `${power ? 'the power is cut: ' : ''}the hooks are killed, and started again`);
+    for (const order of this.history.orders) if (order.phase === 'held') order.outlived = 'a kill';
+    provider.isBeingKilled();
+    await rig.connection.kill();
+    await power?.afterKill(rig.dataDir);
+    provider.isDead();
+    await provider.drained();
+    provider.starts();
+  }
+}

@@ -1,0 +1,28 @@
+/** How long the suite waits for a definite response, as functions of the history. */
+import { type Called, type History, isClear } from './history.ts';
+
+/** As long as the kit waits for a hook. */
+export const TIMEOUT_MS = 10_000;
+/** Between the tries for a definite response. They double, and add up to three seconds. */
+export const PAUSES_MS: readonly number[] = [25, 50, 100, 200, 400, 800, 1_600];
+export const MAX_TRYING_MS: number = 3 * TIMEOUT_MS;
+/** A circuit breaker may open after so many failed calls, and stay open for a minute. */
+const BREAKER_FAILURES = 3;
+const RECOVERY_MS = 65_000;
+/** So many calls without a line in response show that a command does not speak stdio. */
+const SILENT_CALLS = 3;
+
+const isUnclear = ({ outcome }: Called): boolean => outcome !== undefined && !isClear(outcome);
+
+/** Whether a circuit breaker may still be open: after an outage, or once it was seen to turn a call away after several faults. */
+export function mayBeRecovering({ calls, outageEndedAt }: History, now: number): boolean {
+  const lastTurnedAway = calls.findLastIndex((each) => isUnclear(each) && each.sent.length === 0);
+  const failed = calls
+    .slice(0, lastTurnedAway + 1)
+    .filter((each) => isUnclear(each) && each.sent.some(({ fault }) => fault !== undefined));
+  const openedAt = failed.length >= BREAKER_FAILURES ? failed.at(-1)?.endedAt : undefined;
+  return [openedAt, outageEndedAt].some((since) => since !== undefined && now <= since + RECOVERY_MS);
+}
+
+export const isMute = ({ calls }: History): boolean =>
+  calls.length >= SILENT_CALLS && calls.every(({ why, sent }) => why?.startsWith('no answer') && sent.length === 0);

@@ -1,0 +1,132 @@
+/** The tests of one suite in a test runner. They add up to one run, whose record ends only once every test has run. */
+import { resolve } from 'node:path';
+import { SuiteInPieces } from '../../harness/runner/suite.ts';
+import { areTimersFake } from '../../io/timers.ts';
+import type { ConformanceResult } from '../../properties/results/result.ts';
+import { conformanceChecks } from '../../reports/conformance-checks.ts';
+import { type Cause, causesOf, isSameCause } from '../../reports/explanation/causes.ts';
+import { type Check, oneLine } from '../../reports/index.ts';
+import { causeMessage, openMessages, withOptionNames } from '../../reports/text/test-failure.ts';
+import { InputError } from '../input-error.ts';
+import { isGated } from '../store/job.ts';
+import { ConformanceRun } from './conformance.ts';
+import type { ConformanceOptions } from './conformance-plan.ts';
+import type { AnyTarget, RoleName } from './target.ts';
+
+export interface Test {
+  /** What other tests call it. */
+  readonly id: string;
+  readonly name: string;
+  /** None for the test of the search. */
+  readonly cases: readonly string[];
+  readonly seconds: number;
+}
+
+interface Verdict {
+  readonly is: 'passed' | 'skipped' | 'failed';
+  readonly text: string;
+}
+
+const FAKE_TIMERS =
+  'Fake timers are on. The harness keeps real ones, but the timers of your own code do not fire. If it waits for one, use vi.useFakeTimers({ shouldAdvanceTime: true }).';
+
+/** Its stack is that of the vendor's exception, if there was one, so that the runner shows that code and not ours. */
+function testFailure(message: string, frames: readonly string[] = []): Error {
+  const stack = [`Error: ${message}`, ...frames.map((frame) => `    at ${resolve(frame)}`)].join('\n');
+  return Object.assign(new Error(message), { stack });
+}
+
+const framesOf = ({ example }: Cause): readonly string[] =>
+  example.evidence.reasons?.flatMap(({ facts: { stack } }) => (stack ? String(stack).split(', ') : [])) ?? [];
+
+const whySkipped = ({ verdict, why }: Check): string =>
+  verdict === 'violated' ? `it breaks only clauses that do not count at this level: ${why}` : why;
+
+export class SuiteTests {
+  private readonly begin: () => ConformanceRun;
+  private readonly options: ConformanceOptions;
+  private readonly tests: readonly Test[];
+  private readonly verdicts = new Map<Test, Verdict>();
+  private readonly explained: { readonly cause: Cause; readonly test: Test }[] = [];
+  private begun: { readonly run: ConformanceRun; readonly suite: SuiteInPieces } | undefined;
+
+  constructor(role: RoleName, target: AnyTarget, options: ConformanceOptions, tests: readonly Test[]) {
+    this.begin = () => new ConformanceRun(role, target, options, true);
+    this.options = options;
+    this.tests = tests;
+  }
+
+  /** Throws if the test fails, and returns why it is skipped. A retry gets the first verdict, or it could hide a race. */
+  async run(test: Test): Promise<string | undefined> {
+    const { is, text } = this.verdicts.get(test) ?? (await this.judged(test).catch(inTermsOfOptions));
+    if (is !== 'failed') return is === 'skipped' ? text : undefined;
+    if (this.isLeftToGate) return `left to the gate: ${text.split('\n', 1)[0]}`;
+    const own = this.explained.find((each) => each.test === test);
+    throw testFailure(text, own && framesOf(own.cause));
+  }
+
+  /** Throws if the suite would be green without a verdict. Returns what its pass does not cover. */
+  conclude(): string | undefined {
+    const verdicts = [...this.verdicts.values()];
+    if (verdicts.every(({ is }) => is === 'skipped'))
+      throw testFailure(`nothing was judged: ${verdicts.at(-1)?.text ?? 'no case was run'}`);
+    const note = verdicts.some(({ is }) => is === 'failed') ? undefined : this.begun?.run.survivesKill;
+    return note && `Not tested: ${note}.`;
+  }
+
+  private get isLeftToGate(): boolean {
+    return isGated() && this.begun?.run.record?.isWritten === true;
+  }
+
+  private async judged(test: Test): Promise<Verdict> {
+    if (this.begun === undefined) {
+      const run = this.begin();
+      this.begun = { run, suite: new SuiteInPieces(run.role, run.question) };
+    }
+    const { run, suite } = this.begun;
+    const isSearch = test.cases.length === 0;
+    const piece = await run.judge(
+      ({ search, ...asked }) => suite.run({ ...asked, only: test.cases, ...(isSearch && search && { search }) }),
+      test.seconds,
+    );
+    /** The case about all power cuts of the run belongs to the search, which comes last. */
+    const cases = piece.cases.filter(({ id }) => isSearch || test.cases.includes(id));
+    const verdict = this.verdictOn(run.described({ ...piece, cases }), test);
+    this.verdicts.set(test, verdict);
+    if (this.verdicts.size < this.tests.length) return verdict;
+    run.finish(suite.result(run.shown));
+    const { store, events } = this.options;
+    if ((store === true || events !== undefined) && run.record?.isWritten !== true)
+      throw new Error(`the record of this suite could not be written to ${events ?? '.finality/runs'}`);
+    return verdict;
+  }
+
+  private verdictOn(result: ConformanceResult, test: Test): Verdict {
+    const isOwn = ({ suite, name }: Check): boolean =>
+      suite === 'schedules' || result.cases.some(({ id }) => id === name);
+    const checks = conformanceChecks(result).filter(isOwn);
+    const problems = [...causesOf(checks).map((cause) => this.explanationOf(cause, test)), ...openMessages(checks)];
+    const mayWaitForTimer = areTimersFake() && problems.some((text) => /no answer|not started|were over/.test(text));
+    if (problems.length > 0)
+      return { is: 'failed', text: [...problems, ...(mayWaitForTimer ? [FAKE_TIMERS] : [])].join('\n\n') };
+    if (checks.some(({ verdict }) => verdict === 'held')) return { is: 'passed', text: '' };
+    const [first] = checks;
+    return {
+      is: 'skipped',
+      text: first ? whySkipped(first) : (result.unseen.at(-1) ?? 'no schedule applies to the target'),
+    };
+  }
+
+  private explanationOf(cause: Cause, test: Test): string {
+    const first = this.explained.find((each) => isSameCause(each.cause.example, cause.example));
+    if (first !== undefined && this.options.verbose !== true)
+      return oneLine(`the same cause as in the test ${first.test.id}: ${first.cause.example.explanation.harm}`);
+    this.explained.push({ cause, test });
+    return causeMessage(cause, this.options);
+  }
+}
+
+function inTermsOfOptions(error: unknown): never {
+  if (error instanceof InputError) error.message = withOptionNames(error.message);
+  throw error;
+}
