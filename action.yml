@@ -73,7 +73,7 @@ runs:
         runs=(.finality/runs/*.events.ndjson .finality-*/runs/*.events.ndjson)
         # GitHub does not insist on required inputs: with `run` misspelt nothing would run, and nothing would fail.
         if [ "${#runs[@]}" -eq 0 ]; then
-          echo "::error title=composite-finality::no run was kept in .finality/runs, so nothing was judged (the lines of run ended with exit code $lines)"
+          echo "::error title=composite-finality::no run was kept in .finality/runs, so nothing was judged (the lines of run ended with exit code $lines). A suite in a test runner needs the option store: true"
           exit "$(( lines == 0 ? 2 : lines ))"
         fi
         code=$lines
@@ -87,8 +87,18 @@ runs:
           finality gate "${runs[@]}" "$@" > "$RUNNER_TEMP/gate.txt" || decision=$?
           if [ "$decision" -ne 0 ]; then code=$decision; fi
           cat "$RUNNER_TEMP/gate.txt"
-          { echo '```text'; cat "$RUNNER_TEMP/gate.txt"; echo '```'; echo; } >> "$GITHUB_STEP_SUMMARY"
         fi
+        summarize_gate() {
+          if [ -n "$gated" ]; then { echo '```text'; cat "$RUNNER_TEMP/gate.txt"; echo '```'; echo; } >> "$GITHUB_STEP_SUMMARY"; fi
+        }
+        # The summary begins with what explains the verdict: the runs that fail the job, or else the gate.
+        failed=()
+        others=()
+        for run in "${runs[@]}"; do
+          if tail -n 1 "$run" | grep -q '"conclusion":"violated"'; then failed+=("$run"); else others+=("$run"); fi
+        done
+        runs=("${failed[@]}" "${others[@]}")
+        if [ "$code" -ne 0 ] && [ "${#failed[@]}" -gt 0 ]; then gate_is=last; else gate_is=first; summarize_gate; fi
         shown=""
         for run in "${runs[@]}"; do
           finality report "$run" --format markdown >> "$GITHUB_STEP_SUMMARY"
@@ -100,6 +110,7 @@ runs:
           if [ -z "$shown" ]; then cp "$page" "$RUNNER_TEMP/$PAGE"; fi
           case "$found" in *::error*) shown=true ;; esac
         done
+        if [ "$gate_is" = last ]; then echo >> "$GITHUB_STEP_SUMMARY"; summarize_gate; fi
         echo "page=$RUNNER_TEMP/$PAGE" >> "${GITHUB_OUTPUT:-/dev/null}"
         exit "$code"
     # No upload decides the verdict: GitHub Enterprise Server has none of these versions of upload-artifact.

@@ -51,14 +51,17 @@ export function conformanceChecks(result: ConformanceResult): readonly Check[] {
     ...(result.random === null
       ? []
       : [
-          check(
-            'schedules',
-            'random schedules',
-            randomVerdict(result.random),
-            result.random.found.length === 0 || result.random.found.some(({ isKnown }) => isKnown !== true),
-            randomWhy(result.random),
-            result.random.found.map((each) => evidenceOfFound(each, result)),
-          ),
+          {
+            ...check(
+              'schedules',
+              'random schedules',
+              randomVerdict(result.random),
+              result.random.found.length === 0 || result.random.found.some(({ isKnown }) => isKnown !== true),
+              randomWhy(result.random),
+              result.random.found.map((each) => evidenceOfFound(each, result)),
+            ),
+            ...foundByCase(result.random),
+          },
         ]),
   ];
   if (checks.some(({ required }) => required)) return checks;
@@ -82,6 +85,14 @@ function caseShows(each: CaseResult, result: ConformanceResult): readonly Eviden
   return each.verdict.verdict === 'failed' || each.warning !== undefined || each.timeline !== undefined
     ? [evidenceOfCase(each, result, null, each.title)]
     : [];
+}
+
+/** A search that finds only what a case has found is left out for that failure, so a policy still finds the check. */
+function foundByCase({ found, stuck }: RandomResult): Pick<Check, 'followsFrom'> {
+  const [first] = found;
+  return first !== undefined && stuck === null && found.every(({ isKnown }) => isKnown === true)
+    ? { followsFrom: first.label }
+    : {};
 }
 
 function randomVerdict({ found, stuck, runs, requested }: RandomResult): CheckVerdict {

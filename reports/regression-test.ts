@@ -4,7 +4,7 @@ import type { ConformanceResult } from '../properties/results/result.ts';
 const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
 /** JSON as JavaScript is written. It is ASCII, so that it means the same after a report has shown it. */
-function literal(value: unknown): string {
+export function literal(value: unknown): string {
   if (typeof value === 'string') return `'${value.replace(/['\\]/g, '\\$&').replace(/[^ -~]/g, escaped)}'`;
   if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`;
   return typeof value === 'object' && value !== null ? `{ ${fieldsOf(value)} }` : String(value);

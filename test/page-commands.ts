@@ -81,10 +81,29 @@ export function missingFrom({ output, shown }: Pick<Ran, 'output' | 'shown'>): r
 /** A command may answer with 1 (violated) or 2 (inconclusive). Any other failure ends the block. */
 const STRICT = "trap 'code=$?; [ $code -le 2 ] || exit $code' ERR\n";
 
-export const runPage = (page: string, isLeftOut: (commands: string) => boolean = () => false) =>
-  runBlocks(blocksOf(page), isLeftOut);
+/** The vendor's guide begins in a project of the reader's own. test/vendor-guide.full.test.ts runs that part with the packed package. */
+export function blocksInProject(page: string): readonly Block[] {
+  const blocks = page === 'docs/guides/vendor.md' ? blocksOf(page) : [];
+  return blocks.slice(
+    0,
+    blocks.findIndex(({ text }) => text.startsWith('cp -R examples/')),
+  );
+}
 
-export function runBlocks(blocks: readonly Block[], isLeftOut: (commands: string) => boolean = () => false) {
+export const runPage = (page: string, isLeftOut: (commands: string) => boolean = () => false) =>
+  runBlocks(blocksOf(page).slice(blocksInProject(page).length), isLeftOut);
+
+/** A folder that has nothing of this repository, and is left for the caller to look at. */
+interface Project {
+  readonly path: string;
+  readonly env: NodeJS.ProcessEnv;
+}
+
+export function runBlocks(
+  blocks: readonly Block[],
+  isLeftOut: (commands: string) => boolean = () => false,
+  project?: Project,
+) {
   const folder = mkdtempSync(join(tmpdir(), 'finality-page-'));
   const [bin, lastFolder] = [join(folder, 'bin'), join(folder, 'cwd')];
   let cwd = join(folder, 'work');
@@ -94,7 +113,8 @@ export function runBlocks(blocks: readonly Block[], isLeftOut: (commands: string
   symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'));
   writeFileSync(join(bin, 'finality'), `#!/bin/sh\nexec '${process.execPath}' '${COMMAND[0]}' "$@"\n`);
   chmodSync(join(bin, 'finality'), 0o755);
-  const env = { ...process.env, PATH: `${bin}${delimiter}${process.env.PATH ?? ''}`, NO_COLOR: '1' };
+  cwd = project?.path ?? cwd;
+  const env = project?.env ?? { ...process.env, PATH: `${bin}${delimiter}${process.env.PATH ?? ''}`, NO_COLOR: '1' };
   const ran: Ran[] = [];
   const files = new Map<string, string[]>();
   for (const [index, { info, text }] of blocks.entries()) {

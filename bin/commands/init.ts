@@ -9,6 +9,7 @@ import { refuseIdle } from '../../runs/library/given.ts';
 import { DEFAULT_ROLE, ROLES } from '../../runs/roles.ts';
 import { roleIn } from '../options/role.ts';
 import { print } from '../output/terminal.ts';
+import { initModule } from './init-module.ts';
 import { initParty } from './init-party.ts';
 
 /** For a role without a starter there is an example to copy from. */
@@ -23,6 +24,7 @@ export function initCommand(): Command {
       'python or typescript; for hooks also go or java; for a party also go; for saga also dbos, restate or temporal',
     )
     .argument('[file]', 'where to; nothing that exists is overwritten')
+    .option('--module', 'for hooks in typescript: a module on SQLite with its test for vitest, and no HTTP server')
     .option('--system <file>', 'for a party: the system that is its model')
     .option('--as <role>', 'for a party: its role in that system')
     .addHelpText(
@@ -31,6 +33,7 @@ export function initCommand(): Command {
 Exit codes: 0 written; 64 usage; 65 the file exists, or cannot be written.
 
 Examples:
+  finality init hooks typescript --module    # hooks.ts on SQLite, and hooks.test.ts for vitest
   finality init hooks go          # a sink in one short file: the sink kit does the protocol
   finality init python
   finality init python adapters/payment_sink.py
@@ -40,10 +43,18 @@ Examples:
   finality init typescript        # run by tsx, or by node itself from version 22.18`,
     )
     .action(
-      (first: string | undefined, second: string | undefined, third: string | undefined, options: SystemOptions) => {
+      (
+        first: string | undefined,
+        second: string | undefined,
+        third: string | undefined,
+        { module, ...options }: SystemOptions & { readonly module?: true },
+      ) => {
         const words = [first, second, third];
+        if (module && (first !== 'hooks' || second !== 'typescript'))
+          throw usageError('--module is only for `finality init hooks typescript`');
         if (first === 'party') return initParty(second, third, options);
         refuseIdle(options, 'a starter that is no party', () => true);
+        if (module) return initModule(third);
         if (words[0] === 'effects')
           throw usageError('there is no starter for effects', '`finality test effects --help` shows a file to copy.');
         const { role, rest } = roleIn(words, ['language', 'file'], true);

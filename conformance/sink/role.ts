@@ -53,9 +53,9 @@ export const SINK = defineRole({
     new Trial(options, { ...each, firstTurn: isPlain || each === undefined ? undefined : firstTurnOf(each.id) }),
   notApplicable(each, trial) {
     const { prepare } = trial.capabilities;
-    if (each.profile === 'mitigation' && prepare) return 'it can prepare';
+    if (each.profile === 'mitigation' && prepare) return 'only for sinks that cannot reserve';
     if (each.profile === undefined && !prepare)
-      return 'it declares that it cannot prepare (no_prepare): the strict profile is refused to it';
+      return 'only for sinks that can reserve; this one declares that it cannot prepare (no_prepare)';
     return lackOf(trial, each.needs);
   },
   async play(each, trial) {

@@ -43,10 +43,10 @@ function isUnanswered(each: Observation, trace: readonly Observation[], index: n
  */
 function sentenceOf(each: Observation): string | undefined {
   if (writesCommit(each)) return 'tries to write COMMIT: the log refuses, a sink may only write ABORT';
-  if (each.type === 'log.invoked') return 'calls CAS, and gets no answer from the log that counts';
+  if (each.type === 'log.invoked') return 'tries to write to the log: no valid reply arrives';
   if (each.type === 'held') return 'enters HOLD';
   if (each.type === 'log.answered' && each.operation === 'read' && each.value === undefined)
-    return 'reads the log, and gets no answer that counts';
+    return 'reads the log: the reply is lost or invalid';
   return undefined;
 }
 

@@ -11,21 +11,21 @@ export function unseenAt(
 ): readonly string[] {
   const isWorld = world === true;
   return [
-    'replaced: coordinator, decision log and network',
+    'your real coordinator, decision log and network: the harness took their place',
     ...(isWorld
-      ? ['replaced: the provider (effects are seen where the sink calls world.*)']
+      ? ['your real provider: effects were counted where the sink calls world.*']
       : [
           sight === null
             ? 'effects: it has no capability world, no probe was given, and it has no sink.effects'
-            : `effects but by ${sight}`,
+            : `effects that are not shown by ${sight}`,
           'a reply of the provider that is lost, and a crash at a named point of a post: it does not call world.*',
         ]),
     ...(isWorld && probe !== undefined ? ['the probe was not asked: it calls world.*'] : []),
     isDriven
-      ? 'replaced: the clock'
+      ? 'real timers: the harness drove the clock'
       : 'what takes longer than seconds: it has no virtual clock, so promises were short',
     WITHOUT_POWER_LOSS,
-    ...(reservesAt === 'sink' ? ['it keeps reservations itself: they could not be seen'] : []),
+    ...(reservesAt === 'sink' ? ['the reservations, since the sink keeps them itself'] : []),
     ...(compensation ? [] : ['the handle of a compensation (CEF-CMP-04): it has no capability compensation']),
   ];
 }

@@ -5,7 +5,7 @@ import type { CaseResult } from '../../properties/results/result.ts';
 
 /** For a role's limitations. A run with the flag replaces it. */
 export const WITHOUT_POWER_LOSS =
-  'a crash is the death of the process: what a missing fsync loses at a power cut is not seen without --power-loss';
+  'what a missing fsync loses at a power cut. Run a command with --power-loss to test that';
 
 const SAME_BOOT =
   'a new boot_id after a cut, since this system allows no mount namespace: a store that asks for it, as LMDB does, may fail wrongly';

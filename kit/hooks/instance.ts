@@ -5,7 +5,7 @@ import { type HookCall, type HookName, hookFor } from '../sink/hooks.ts';
 import type { Heard } from './wire.ts';
 
 export interface HooksSetting {
-  /** A folder that survives a kill. Under test it is empty at the start of each case. */
+  /** Only under test: a folder that survives a kill, and is empty at the start of each case. */
   readonly dataDir: string;
   /** Only under test: the URL of the test provider. */
   readonly providerUrl: string;

@@ -66,7 +66,9 @@ export function isSameCause(example: Failure, { evidence, explanation: b }: Fail
   /** One reason may have other facts in another case, and a case may have its own fix for it. */
   if (a.code !== undefined && a.code === b.code && (a.fix === b.fix || a.roots.some((rule) => b.roots.includes(rule))))
     return true;
-  return (a.code === undefined || b.code === undefined) && a.roots.some((rule) => b.rules.includes(rule));
+  /** A wrong balance is what any other bug of the same hook comes to. */
+  const isSymptom = b.code === undefined || b.code === 'hooks/wrong-balance';
+  return (a.code === undefined || isSymptom) && a.roots.some((rule) => b.rules.includes(rule));
 }
 
 /** The step at which a changed draft leaves the right one, whichever party takes it. */
@@ -80,4 +82,17 @@ function partingOf({ timeline }: Evidence): string | undefined {
 export function inCauseOrder(checks: readonly Check[]): readonly Check[] {
   const failed = causesOf(checks).flatMap(({ example, others }) => [example, ...others].map(({ check }) => check));
   return [...new Set([...failed, ...checks])];
+}
+
+/** The failed checks that only show the bug of another check again, each with that check. A clause sums up the cases that break it. */
+export function repeatedFailures(checks: readonly Check[]): ReadonlyMap<Check, Check> {
+  const causes = causesOf(checks);
+  const pairs = causes.flatMap(({ example, others }) => {
+    const rules = [example, ...others].flatMap(({ explanation }) => explanation.rules);
+    const clauses = checks.filter(
+      (check) => check.suite === 'clauses' && isExplained(check) && rules.includes(check.name),
+    );
+    return [...others.map(({ check }) => check), ...clauses].map((check) => [check, example.check] as const);
+  });
+  return new Map(pairs.filter(([check]) => !causes.some(({ example }) => example.check === check)));
 }

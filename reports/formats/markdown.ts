@@ -4,6 +4,7 @@
  */
 import { grouped, oneLine, truncated } from '../characters.ts';
 import type { Check } from '../check.ts';
+import { repeatedFailures } from '../explanation/causes.ts';
 import { type Cause, causesOf } from '../explanation/index.ts';
 import type { RunEnvelope, RunRecord } from '../run/record.ts';
 import { conclusionText } from '../text/conclusion.ts';
@@ -23,7 +24,8 @@ const BYTES_PER_CHARACTER = 6;
 /** Ends with a line break. */
 export function markdown(run: RunRecord, envelope: RunEnvelope | null): string {
   const checks = judgedChecks(run);
-  const open = openChecks(checks);
+  const repeated = repeatedFailures(run.header.kind === 'conformance' ? checks : []);
+  const open = openChecks(checks).filter((check) => !repeated.has(check));
   const lines = [
     `### composite-finality ${run.header.kind}: ${conclusionText(checks)}`,
     ...causesOf(checks)

@@ -5,6 +5,8 @@
  */
 import { counted, oneLine, truncated } from '../characters.ts';
 import type { Check, Evidence } from '../check.ts';
+import { causesOf, repeatedFailures } from '../explanation/causes.ts';
+import type { Explanation } from '../explanation/index.ts';
 import type { RunRecord } from '../run/record.ts';
 import { elided } from '../text/layout.ts';
 import { fingerprint } from './fingerprint.ts';
@@ -25,6 +27,7 @@ interface Finding {
   readonly check: Check;
   /** Null if there is no evidence. */
   readonly evidence: Evidence | null;
+  readonly explanation?: Explanation;
 }
 
 /** Looks up the text of a clause in the draft. */
@@ -43,7 +46,7 @@ export function sarifOfRuns(records: readonly RunRecord[], clauseText: ClauseTex
 function sarifRun(run: RunRecord, clauseText: ClauseText, ids: Set<string>): object {
   const { kind, release, artifact } = run.header;
   const checks = judgedChecks(run);
-  const all = findingsOf(checks);
+  const all = kind === 'conformance' ? oneForEachBug(findingsOf(checks), checks) : findingsOf(checks);
   const findings = all.slice(0, MOST_FINDINGS);
   /** One entry per rule, made from its first finding. */
   const rules = new Map<string, { readonly index: number; readonly finding: Finding }>();
@@ -98,6 +101,22 @@ function findingsOf(checks: readonly Check[]): readonly Finding[] {
   });
 }
 
+/**
+ * One bug breaks many cases and clauses. It keeps the finding of its first rule, so that its fingerprint does not depend on the case
+ * that shows it best, and gets the explanation of that case.
+ */
+function oneForEachBug(findings: readonly Finding[], checks: readonly Check[]): readonly Finding[] {
+  const causes = causesOf(checks);
+  const bugs = causes.map(({ example: { check, evidence, explanation } }): Finding => {
+    const isOfRule = (rule: string) => (each: Finding) =>
+      each.check.suite === 'clauses' && each.check.required && each.rule === rule;
+    const [ofClause] = explanation.rules.flatMap((rule) => findings.filter(isOfRule(rule)));
+    return { ...(ofClause ?? { rule: evidence.label || check.suite, check, evidence }), explanation };
+  });
+  const told = new Set([...repeatedFailures(checks).keys(), ...causes.map(({ example }) => example.check)]);
+  return [...bugs, ...findings.filter(({ check }) => !told.has(check) && check.followsFrom === undefined)];
+}
+
 /** `left`: number of findings that are not in the file. */
 function invocationOf({ end }: RunRecord, checks: readonly Check[], left: number): object {
   const unjudged = checks.filter(
@@ -135,7 +154,16 @@ function ruleOf({ rule, check, evidence }: Finding, clauseText: ClauseText): obj
   };
 }
 
-function messageOf({ check, evidence }: Finding): string {
+function explainedMessage({ harm, keySteps, seen, cause, fix, replay }: Explanation): string {
+  const steps = keySteps.slice(-STEPS).map(({ number, text }) => `${number}. ${text}`);
+  const fields = Object.entries({ Seen: seen.join('; '), Cause: cause, Fix: fix, Repeat: replay });
+  return [harm, ...steps, ...fields.flatMap(([label, text]) => (text ? `${label}: ${text}` : []))]
+    .map(plain)
+    .join('\n');
+}
+
+function messageOf({ check, evidence, explanation }: Finding): string {
+  if (explanation !== undefined) return explainedMessage(explanation);
   const name = `${check.name}: ${check.why}`;
   if (evidence === null) return plain(name);
   const { seen, schedule, fix, replay } = evidence;

@@ -8,6 +8,8 @@ import { misspeltName, nearestText } from '../../properties/results/unknown-name
 import { counted } from '../characters.ts';
 import { type Check, isAsked } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
+import { repeatedFailures } from '../explanation/causes.ts';
+import { RANDOM_FACT } from '../run/about.ts';
 import { checksOfRun, type Job, type NamedRecord, questionOf, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
 import { effortOf, leftOpen, weaknesses } from './effort.ts';
@@ -195,6 +197,7 @@ function shortfalls(evidence: Evidence, { path, record }: NamedRecord): readonly
     if (value === undefined && name.startsWith(BOUND))
       return [reason('no', `it is weaker: it allows no ${name.slice(BOUND.length)}, and the policy asks for ${least}`)];
     if (value === undefined) return [reason('missing', `it does not say its ${name} (${nearestText(name, facts)})`)];
+    if (name === RANDOM_FACT && hasFoundEnough(record, least)) return [];
     return isLess(value, least)
       ? [reason('no', `${name} is ${boundText(value)}, and must be at least ${boundText(least)}`)]
       : [];
@@ -224,6 +227,13 @@ function acceptsVacuousChecks({ kind, effort, facts, atLeast }: Evidence): boole
   return facts.role === 'effects' && atLeast.suite !== undefined && isLess(atLeast.suite, '0.5');
 }
 
+/** A search ends early once it has found enough failures, which the baseline must then accept. It was not asked to do less. */
+function hasFoundEnough({ header, checks }: RunRecord, least: string | number): boolean {
+  const { runs } = Object(header.plan);
+  const hasFailed = checks.some(({ suite, verdict }) => suite === 'schedules' && verdict === 'violated');
+  return hasFailed && (runs === null || !isLess(runs, least));
+}
+
 const BOUND = 'at most: ';
 
 function perhaps(name: string, known: readonly string[]): string {
@@ -238,12 +248,18 @@ function ofRun(evidence: Evidence, run: GivenRun, baseline: Baseline, today: str
     return [
       reason(
         'missing',
-        `${path} has no end: it was killed or interrupted, or is still going on; --resume goes on with it`,
+        `${path} has no end: it was killed or interrupted, or is still going on; --resume goes on with it. A suite in a test runner must run all its tests`,
       ),
     ];
   const required = checksOfRun(record).filter((check) => check.required);
   const judged = required.map((check) => ({ check, accepted: baseline.accepted.find((each) => isOf(each, check)) }));
-  const bad = judged.flatMap(({ check, accepted }) => ofCheck(check, accepted, baseline, today, reason));
+  const unaccepted = judged.filter(({ accepted }) => accepted === undefined).map(({ check }) => check);
+  const firstOfCause = repeatedFailures(record.header.kind === 'conformance' ? unaccepted : []);
+  const bad = judged.flatMap(({ check, accepted }) => {
+    const reasons = ofCheck(check, accepted, baseline, today, reason);
+    const first = firstOfCause.get(check);
+    return first === undefined ? reasons : reasons.map((each) => ({ ...each, repeats: first.name }));
+  });
   const excused = judged.filter(({ check, accepted }) => check.verdict === 'violated' && accepted !== undefined).length;
   const objections = [
     ...shortfalls(evidence, run),

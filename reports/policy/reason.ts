@@ -7,6 +7,8 @@ export interface Reason {
   /** `missing`: there was nothing to judge. */
   readonly answer: 'yes' | 'no' | 'missing';
   readonly why: string;
+  /** The check of the same run that shows the same bug. The table has only that one. */
+  readonly repeats?: string;
 }
 
 export interface Decision {

@@ -68,7 +68,8 @@ export function standingOf({ path, record: { header }, changed, otherRelease }: 
   }
 }
 
-const sourcesAdvice = (path: string): string => `nothing says that it is still the build of ${path}: run it ${SOURCES}`;
+const sourcesAdvice = (path: string): string =>
+  `The gate cannot tell which files ${path} tested. Run it ${SOURCES}, or in a test with sources: ['src']`;
 
 /** Standard input cannot be compared later, but the job shows that it is not older. */
 function ofStandardInput(path: string, job: Job | null): Standing {

@@ -1,5 +1,5 @@
 /** The decision of a gate as a table of reasons, failures first. */
-import { oneLine } from '../characters.ts';
+import { counted, oneLine } from '../characters.ts';
 import type { Paint } from '../paint.ts';
 import { type Cell, table } from '../table.ts';
 import type { Decision, Reason } from './reason.ts';
@@ -9,7 +9,10 @@ const SHOWN = 60;
 
 export function decisionText({ answer, reasons }: Decision, paint: Paint): string {
   const brushes = { yes: paint.green, no: paint.red, missing: paint.yellow } as const;
-  const sorted = ORDER.flatMap((each) => reasons.filter((reason) => reason.answer === each));
+  const sorted = ORDER.flatMap((each) =>
+    reasons.filter((reason) => reason.answer === each && reason.repeats === undefined),
+  );
+  const repeated = reasons.length - sorted.length;
   const rows = sorted
     .slice(0, SHOWN)
     .map((each): readonly Cell[] => [{ text: each.answer, brush: brushes[each.answer] }, each.about, each.why]);
@@ -17,6 +20,9 @@ export function decisionText({ answer, reasons }: Decision, paint: Paint): strin
   return [
     ...table(columns, rows, paint),
     ...(sorted.length > SHOWN ? [`and ${sorted.length - SHOWN} more; --json has all of them`] : []),
+    ...(repeated === 0
+      ? []
+      : [`${counted(repeated, 'more check fails', 'more checks fail')} for the same causes; --json has all of them`]),
     '',
     paint.bold(brushes[answer](SENTENCES[answer])),
   ].join('\n');

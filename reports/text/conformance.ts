@@ -36,7 +36,7 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
     ),
     ...each('Delegators', posture),
     ...each('Warning', oddities),
-    ...(search === undefined ? each('Not seen', unseen) : blindSpots(unseen, search)),
+    ...(search === undefined ? each(isOfSink(result) ? 'Not tested' : 'Not seen', unseen) : blindSpots(unseen, search)),
     ...each('Not reached', search?.unreached ?? []),
     ...each(
       'Skipped',
@@ -61,6 +61,8 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
   return framed({ checks, facts, details, beside }, paint, isVerbose);
 }
 
+const isOfSink = ({ role }: ConformanceResult): boolean => role === 'sink' || role === 'hooks';
+
 function factsOf(result: ConformanceResult): readonly Fact[] {
   if (result.party !== undefined) return partyFacts(result, result.party);
   return result.search === undefined ? suiteFacts(result) : searchFacts(result, result.search);
@@ -77,10 +79,13 @@ function blindSpots(unseen: readonly string[], { isReplay, levels }: SearchResul
 function suiteFacts(result: ConformanceResult): readonly Fact[] {
   const { target, role, sink, suite, requirements, profile, level, coverage, random } = result;
   const name = sink === null ? 'never answered' : [`${sink.name} ${sink.version}`, sink.sinkId ?? []].flat().join(', ');
+  const program = target.replace(/^(hooks:)?(module:(\.\/)?)?/, '');
+  /** Hooks have no name of their own. */
+  const tested = role === 'hooks' && sink !== null ? program : `${program} (${name})`;
   const { paths, states, transitions } = coverage;
   const walked = `${paths.join(' of ')} paths of the statecharts walked: ${states.join(' of ')} states, ${transitions.join(' of ')} transitions`;
   return [
-    ['Target', `${role} ${target} (${name})`],
+    isOfSink(result) ? ['Tested', tested] : ['Target', `${role} ${target} (${name})`],
     ['Suite', `${suite} for ${requirements}, level ${level}`],
     ...(profile === null ? [] : [['Profile', profileText(role, profile)] as const]),
     ...(random === null ? [] : [['Schedules', schedulesText(random)] as const]),

@@ -50,7 +50,7 @@ describe('a sink with a bank behind it', () => {
   test('is judged by what a probe of the bank sees', async () => {
     const result = await run('bank', CASES, { probe });
     expect(verdicts(result)).toEqual(Object.fromEntries(CASES.map((id) => [id, 'passed'])));
-    expect(result.unseen).toContain('effects but by the probe "bank"');
+    expect(result.unseen).toContain('effects that are not shown by the probe "bank"');
   });
 
   test('is not judged where nobody looks at the bank', async () => {

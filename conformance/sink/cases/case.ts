@@ -76,7 +76,7 @@ export class Scene {
     const { world, reservesAt } = this.trial.capabilities;
     if (method.startsWith('world.') && world !== true) throw new NotApplicable(`it does not call ${method}`);
     if ((method === 'world.reserve' || method === 'world.release') && reservesAt === 'sink')
-      throw new NotApplicable('it reserves at itself');
+      throw new NotApplicable('only for sinks that reserve at their provider');
   }
 
   /**

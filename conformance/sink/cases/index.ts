@@ -41,7 +41,7 @@ import { TIMER_CASES } from './timer.ts';
 import { UNATTENDED_CASES } from './unattended.ts';
 import { WIRE_CASES } from './wire.ts';
 
-export const SUITE_VERSION = '0.14';
+export const SUITE_VERSION = '0.15';
 
 export const CASES: readonly Row[] = [
   ...DIGEST_CASES,

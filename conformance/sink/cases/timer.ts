@@ -13,7 +13,7 @@ import type { Player, Steps } from './steps/player.ts';
 import type { Row } from './steps/row.ts';
 
 const writesAbort = [
-  must.have('CEF-TIM-04', { log: 'ABORT' }, 'the log was empty, and now holds {log}'),
+  must.have('CEF-TIM-04', { log: 'ABORT' }, 'The log is still {log}. Expected the sink to write ABORT.'),
   when({ log: 'ABORT' }, (player) => {
     const [{ sinkId }, { writer }] = [player.child.handle, player.it.register];
     player.check('CONTRACT-WRITER', writer === sinkId, `${sinkId} has written ABORT under the name ${writer}`);

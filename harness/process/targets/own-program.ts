@@ -26,6 +26,7 @@ function bundled(source: string, name: string): string {
   const { outputFiles } = buildSync({
     entryPoints: { [name]: packaged(source) },
     outdir,
+    absWorkingDir: packaged(''),
     outExtension: { '.js': '.mjs' },
     write: false,
     bundle: true,
@@ -35,7 +36,7 @@ function bundled(source: string, name: string): string {
     platform: 'node',
     target: 'node20',
     /** CommonJS, whose calls of `require` do not work in this format. */
-    external: ['express', 'jiti', 'libsql', 'node-sqlite3-wasm', 'pg'],
+    external: ['express', 'libsql', 'node-sqlite3-wasm', 'pg'],
   });
   mkdirSync(outdir, { recursive: true });
   for (const { path, contents } of outputFiles) {

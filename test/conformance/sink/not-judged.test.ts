@@ -26,7 +26,7 @@ test('a release that never comes leaves its case not judged, and the run is not 
 
 test('the case does not apply to a sink that has declared that it keeps reservations itself', async () => {
   const { verdicts, exit } = await suiteOn(SINK, builtin(SINK, 'reference+keepsItsOwnLedger'), RELEASE);
-  expect(verdicts['release-request-lost']).toEqual(notApplicable('it reserves at itself'));
+  expect(verdicts['release-request-lost']).toEqual(notApplicable('only for sinks that reserve at their provider'));
   expect(exit).toBe(0);
 });
 

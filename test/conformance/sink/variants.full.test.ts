@@ -68,7 +68,7 @@ describe('a sink that is right and can do less', () => {
     const result = await suiteOf(withoutWorld(), hand(0));
     expect(blamedIn(result)).toEqual([]);
     expect(passedIn(result)).toBeGreaterThan(sizeOf({ sample: 80 / HANDS, whole: 80 }));
-    expect(result.unseen).toContain('effects but by its own report');
+    expect(result.unseen).toContain('effects that are not shown by its own report');
   });
 
   test('without world and without a report nothing can be judged', async () => {

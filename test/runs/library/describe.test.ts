@@ -79,7 +79,7 @@ describe('the tests of any role', () => {
     await tests.get('retired-is-not-empty')?.body({ skip });
     await expect(tests.get('crash-keeps-decisions')?.body({ skip })).rejects.toThrow('not judged');
     expect(skip).toHaveBeenCalledOnce();
-    expect(tests.get('crash-keeps-decisions')?.timeout).toBeGreaterThan(3_600_000);
+    expect(tests.get('crash-keeps-decisions')?.timeout).toBe(330_000);
   });
 
   it('fail if the target cannot be loaded', async () => {
@@ -93,6 +93,8 @@ describe('the tests of any role', () => {
 
   it('have one for random schedules, which fails for a mutant', async () => {
     const tests = registered('sink', 'builtin:reference+releasesByTimer', { cases: [], runs: 30, maxFailures: 1 });
-    await expect(tests.get('random schedules')?.body()).rejects.toThrow('violated');
+    await expect(tests.get('random schedules')?.body()).rejects.toThrow(
+      /Fix .*regression test:.*schedule: \{ scenario/s,
+    );
   });
 });

@@ -5,7 +5,7 @@ import type { Rule } from '../../contract/rules.ts';
 import { either, not, when } from './flow.ts';
 import type { Step, Steps } from './player.ts';
 import * as send from './requests.ts';
-import { type Condition, holds, listOf, type OneOf, type Sentence, textOf } from './subject.ts';
+import { type Condition, holds, listOf, type OneOf, type Sentence, textOf, withExpected } from './subject.ts';
 import { settle } from './time.ts';
 
 type Clauses = OneOf<Rule>;
@@ -13,7 +13,7 @@ type Clauses = OneOf<Rule>;
 export function have(clauses: Clauses, condition: Condition, saw: Sentence, reason?: Reason): Step {
   return (player) => {
     const [ok, text] = [holds(condition, player.it), textOf(saw, player.it)];
-    for (const clause of listOf(clauses)) player.check(clause, ok, text, reason);
+    for (const clause of listOf(clauses)) player.check(clause, ok, ok ? text : withExpected(text, condition), reason);
   };
 }
 

@@ -5,21 +5,28 @@ type Lack = (trial: Trial) => string | null;
 
 const NEEDS = {
   crashes: ({ cannotCrash }) => cannotCrash,
-  'virtual clock': ({ isDriven }) => (isDriven ? null : 'it has no virtual clock'),
+  'virtual clock': ({ isDriven }) => (isDriven ? null : 'only for sinks with a virtual clock'),
   concurrency: ({ capabilities: { concurrency } }) =>
-    concurrency === false || concurrency === 1 ? 'it declares that it serves one call at a time' : null,
-  revocation: ({ capabilities }) => (capabilities.revocation === true ? null : 'it has no capability revocation'),
+    concurrency === false || concurrency === 1 ? 'only for sinks that serve concurrent calls' : null,
+  revocation: ({ capabilities }) =>
+    capabilities.revocation === true ? null : 'only for sinks with the capability revocation',
   'consume store': ({ capabilities }) =>
-    capabilities.faults?.includes('consumeStore') === true ? null : 'it has no fault consumeStore',
-  webhooks: ({ capabilities }) => (capabilities.webhooks ? null : 'it has no capability webhooks'),
+    capabilities.faults?.includes('consumeStore') === true
+      ? null
+      : 'only for sinks that declare the fault consumeStore',
+  webhooks: ({ capabilities }) => (capabilities.webhooks ? null : 'only for sinks with the capability webhooks'),
   'world.reserve': ({ capabilities: { reservesAt, world } }) =>
-    reservesAt === 'sink' ? 'it reserves at itself' : world === true ? null : 'it does not call world.reserve',
-  'world.post': ({ capabilities }) => (capabilities.world === true ? null : 'it does not call world.post'),
+    reservesAt === 'sink'
+      ? 'only for sinks that reserve at their provider'
+      : world === true
+        ? null
+        : 'only for sinks that call world.reserve',
+  'world.post': ({ capabilities }) => (capabilities.world === true ? null : 'only for sinks that call world.post'),
   'lasting reservations': ({ capabilities }) =>
-    capabilities.providerExpiryMs === undefined ? null : 'its provider ends a reservation by itself',
+    capabilities.providerExpiryMs === undefined ? null : 'only for sinks whose provider lets no reservation expire',
   'expiring reservations': ({ capabilities }) =>
-    capabilities.providerExpiryMs === undefined ? 'it declares no providerExpiryMs' : null,
-  lines: ({ incarnations }) => (incarnations.lines === undefined ? 'it is not sent lines' : null),
+    capabilities.providerExpiryMs === undefined ? 'only for sinks that declare providerExpiryMs' : null,
+  lines: ({ incarnations }) => (incarnations.lines === undefined ? 'only for stdio targets' : null),
 } satisfies Record<string, Lack>;
 
 export type NeedName = keyof typeof NEEDS;

@@ -81,3 +81,10 @@ export function textOf(sentence: Sentence, it: Subject): string {
     return fact === 'effects' || fact === 'reservations' ? count(Number(value), fact.slice(0, -1)) : String(value);
   });
 }
+
+/** Puts the responses or the states that the condition allows beside what was seen. */
+export function withExpected(seen: string, condition: Condition): string {
+  const { answer = [], state = [] }: Pattern = Object(condition);
+  const allowed = [answer, state].filter((each) => each.length > 0).map((each) => listOf(each).join(' or '));
+  return allowed.length === 0 ? seen : `${seen}; expected ${allowed.join(' and ')}`;
+}

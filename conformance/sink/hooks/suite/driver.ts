@@ -156,7 +156,7 @@ export class HooksDriver {
     await this.rig.connection.kill();
     const lookUp = callFor('lookUp', call, this.rig.canReserve);
     const ask = ({ connection }: Rig) => hear(connection.send, 'lookUp', lookUp, TIMEOUT_MS);
-    return (await inOtherRig(this.hooked, ask)).outcome;
+    return (await inOtherRig(this.hooked, this.rig.dataDir, ask)).outcome;
   }
 
   /** By the provider, else by the program's list, else by what the hooks have said so far. */

@@ -1,8 +1,7 @@
 /** Hooks that run in a fresh folder, with their provider. One rig serves a case, or generated schedules until one fails. */
 
 import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { refuseDaemonOfSetup } from '../../../../harness/power/run.ts';
 import type { TrialOptions } from '../../../../harness/trial.ts';
 import { killStrays } from '../../../../io/launch/process.ts';
@@ -118,9 +117,10 @@ export class Rig {
   }
 }
 
-export async function inOtherRig<T>(hooked: Hooked, work: (rig: Rig) => Promise<T>): Promise<T> {
-  const folder = mkdtempSync(join(tmpdir(), 'finality-'));
-  const rig = new Rig(hooked, { dataDir: () => mkdtempSync(join(folder, 'data-')) });
+/** Its folder lies beside `dataDir`, so that a module need not be compiled again. */
+export async function inOtherRig<T>(hooked: Hooked, dataDir: string, work: (rig: Rig) => Promise<T>): Promise<T> {
+  const folder = mkdtempSync(join(dirname(dataDir), 'other-'));
+  const rig = new Rig(hooked, { dataDir: () => folder });
   try {
     await rig.start();
     return await work(rig);

@@ -93,5 +93,5 @@ test.each<[string, Steps, object]>([
 
 test('a case does not apply for the first need that the sink lacks', async () => {
   const { verdict } = await play(tells('played'), ['revocation', 'lines', 'expiring reservations']);
-  expect(verdict).toEqual({ verdict: 'not applicable', why: 'it is not sent lines' });
+  expect(verdict).toEqual({ verdict: 'not applicable', why: 'only for stdio targets' });
 });

@@ -8,7 +8,7 @@ import { blamedIn, inFolder, testDesign } from './run.ts';
 
 const KILLS = { cases: ['hooks-restart-between-tries'] };
 const RACES = { cases: ['hooks-release-meets-reserve'] };
-const TIMED = 'only at moments of time';
+const TIMED = 'exactly between two writes of one hook';
 
 const program = (name: string): string => `'${fileURLToPath(new URL(`programs/${name}`, import.meta.url))}'`;
 const journal = (fault = ''): string => `hooks:stdio:python3 -BS ${program('journal.py')} ${fault}`;
@@ -83,7 +83,7 @@ describe('kills come at moments of time, and the report says why,', () => {
   test('if the hooks do not work under the supervisor', async () => {
     const run = await runConformance('sink', journal('unsupervised'), KILLS);
     expect(run.exitCode, run.text).toBe(0);
-    expect(unseenIn(run)).toContain(`${TIMED}, since lookUp gave no clear answer under the supervisor`);
+    expect(unseenIn(run)).toContain(`${TIMED}, since lookup gave no clear answer under the supervisor`);
   });
 
   test('if the hooks are a module', async () => {

@@ -21,7 +21,7 @@ describe.each(['postgres', 'mysql'])('on %s', (kind) => {
     const { exitCode, result, text } = await testFile(ledger(kind), { cases: ['hooks-plain', KILLS, RACES] });
     expect(exitCode, text).toBe(0);
     expect(result.unseen).toContainEqual(expect.stringContaining('errors and lost replies at the statements'));
-    expect(result.unseen.join()).not.toContain('only at moments of time');
+    expect(result.unseen.join()).not.toContain('exactly between two writes');
   });
 
   test('a post is killed between its two writes', async () => {

@@ -12,14 +12,16 @@ import { blamedIn, testDesign, testModule } from './run.ts';
 test.concurrent.each(sample(Object.entries(MUTANTS), 6))('%s', async (_, [hook, code, killedBy, design]) => {
   const { result, text } = await testDesign(design, { cases: [`hooks-${killedBy}`] });
   expect(blamedIn(result), text).toEqual([`${hook} hooks/${code}`]);
-  expect(text).toMatch(new RegExp(`FAIL  the hook ${hook} .*calls ${hook} for .*Cause .*Fix `, 's'));
+  expect(text).toMatch(
+    new RegExp(`FAIL  the hook ${hook.toLowerCase()} .*calls ${hook.toLowerCase()} for .*Cause .*Fix `, 's'),
+  );
 });
 
 test('a post that fails after a kill, where no books are seen, names reserve too; and reverse is not seen', async () => {
   const [, , , design] = MUTANTS.ownHoldInMemory ?? expect.unreachable();
   const { result, text } = await testDesign(design, { cases: ['hooks-restarts'] });
   expect(text).toContain('FAIL  the hook post fails for a hold that reserve has promised');
-  expect(result.unseen).toContainEqual(expect.stringContaining('if the case hooks-reverse is skipped'));
+  expect(result.unseen).toContainEqual(expect.stringContaining('compensations by the hook reverse'));
 });
 
 test('a post that changes the amount is blamed itself, also just after a release', async () => {

@@ -200,6 +200,8 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
       release: (c) => r.release(c).then(() => r.release({ ...c, reservationId: h.memory.get(c.handleId) ?? '' })) }))],
   ownPostsAgain: ['post', 'twice', 'repeats',
     own((_, r) => ({ post: (c) => r.post(c).then((said) => (said === 'refused' ? said : { outcome: 'done', reference: randomUUID() })) }))],
+  ownReleaseDoesNothing: ['release', 'posted-after-release', 'plain', own(() => ({ release: async () => 'done' }))],
+  ownPostThrows: ['post', 'throws', 'plain', own(() => ({ post: () => Promise.reject(new Error('no such table')) }))],
   ownHoldInMemory: ['post', 'hold-not-posted', 'restarts',
     own((h, r) => ({
       reserve: (c) => r.reserve(c).finally(() => h.memory.set(c.reservationId, 'held')),

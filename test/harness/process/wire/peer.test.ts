@@ -3,10 +3,17 @@ import { stat } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Peer } from '../../../../harness/process/wire/peer.ts';
 import type { WireEars } from '../../../../harness/process/wire/wire.ts';
+import * as clock from '../../../../io/clock.ts';
+import * as timers from '../../../../io/timers.ts';
 
-/** Immediates stay real: a faked one takes 1 ms. */
-beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
-afterEach(() => void vi.useRealTimers());
+/** The harness keeps the real timers, so it is handed the fakes. Immediates stay real: a faked one takes 1 ms. */
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  vi.spyOn(timers, 'setTimeout').mockImplementation(setTimeout);
+  vi.spyOn(timers, 'clearTimeout').mockImplementation(clearTimeout);
+  vi.spyOn(clock, 'preciseTime').mockImplementation(() => performance.now());
+});
+afterEach(() => void vi.restoreAllMocks().useRealTimers());
 
 /** A peer whose other end says only what a test makes it say. */
 function silentPeer() {

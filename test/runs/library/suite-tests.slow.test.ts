@@ -1,0 +1,137 @@
+/** The tests of a suite as a runner shows them, and the one record that they leave for the gate. */
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { referenceSink } from '../../../conformance/sink/builtin.ts';
+import { type CreateHooks, type DescribeOptions, describeConformance, runConformance } from '../../../index.ts';
+import { folder } from '../../bin/folder.ts';
+import { cards, leavesNoMark, refusesARepeat } from '../../conformance/sink/hooks/gift-cards.ts';
+import { fullTest } from '../../level.ts';
+
+const STORED = { store: true, sources: ['cards.txt'] };
+const FEW = { cases: ['hooks-plain', 'hooks-overtaking', 'hooks-overtaking-restart'] };
+const home = process.cwd();
+let project: ReturnType<typeof folder>;
+
+beforeEach(() => {
+  project = folder();
+  process.chdir(project.path);
+  writeFileSync('cards.txt', 'the source');
+});
+afterEach(() => {
+  vi.useRealTimers().unstubAllEnvs();
+  process.chdir(home);
+  project.remove();
+});
+
+async function shown(hooks: CreateHooks, options: Partial<DescribeOptions>, filter = /./) {
+  const bodies: ((context: object) => Promise<void>)[] = [];
+  const [failed, skipped, notes] = [[], [], []] as [Error[], string[], string[]];
+  describeConformance('hooks', hooks, {
+    ...options,
+    describe: (_, body) => body(),
+    it: (name, body) => filter.test(name) && bodies.push(body),
+  });
+  const context = { skip: (why: string) => skipped.push(why), diagnostic: (text: string) => notes.push(text) };
+  for (const body of bodies) await body(context).catch((error: Error) => failed.push(error));
+  return { failed: failed.map(({ message }) => message), skipped, notes };
+}
+
+const gate = (...words: readonly string[]) => project.finality(['gate', '.finality/runs', ...words]);
+const judged = (...words: readonly string[]) => gate('--policy', 'policy.json', ...words);
+const report = (format: string): string => project.finality(['report', 'latest', '--format', format]).out;
+const records = () => readdirSync('.finality/runs').filter((name) => name.endsWith('.ndjson'));
+
+test('one failed case is one short failed test, which names no flag', async () => {
+  const { failed } = await shown(cards(refusesARepeat), { cases: ['hooks-repeats'] });
+  expect(failed).toEqual([expect.stringContaining('A repeated post(key-2) returned "refused". Expected "done".')]);
+  expect(failed[0]).not.toMatch(/--\w|Profile|Not tested/);
+  expect(failed[0]?.split('\n').length).toBeLessThanOrEqual(15);
+});
+
+test('a further test with the same cause points to the first', async () => {
+  const { failed } = await shown(cards(leavesNoMark), FEW);
+  expect(failed).toEqual([
+    expect.stringContaining('Fix '),
+    expect.stringMatching(/^the same cause as in the test hooks-overtaking: .*$/),
+  ]);
+});
+
+test('the code of a failed search names no file, and fails when it is pasted', async () => {
+  const { failed } = await shown(cards(leavesNoMark), { searchOnly: true, runs: 8, seed: 1 });
+  expect(failed.join()).not.toContain('.finality');
+  const pasted = new Function(
+    'describeConformance',
+    'createHooks',
+    'describe',
+    'it',
+    `return ${failed[0]?.split('\n').at(-1)}`,
+  );
+  const run = (hooks: CreateHooks) =>
+    pasted((_: string, target: CreateHooks, options: object) => shown(target, options), hooks);
+  expect((await run(cards(leavesNoMark))).failed).toEqual([expect.stringContaining('a late reserve leaves a hold')]);
+  expect((await run(cards())).failed).toEqual([]);
+});
+
+test('hooks and a sink run under fake timers, and a pass says what a kill has left', async () => {
+  vi.useFakeTimers();
+  const notes = [expect.stringContaining('state outside the instance survives a kill')];
+  expect(await shown(cards(), { ...FEW, runs: 4 })).toEqual({ failed: [], skipped: [], notes });
+  expect((await runConformance('sink', referenceSink(), { cases: ['alone-after-a-day'], runs: 4 })).ok).toBe(true);
+});
+
+test('a hook that waits for a fake timer is told so when its time is over', async () => {
+  vi.useFakeTimers();
+  const waiting = cards(() => ({ reserve: () => new Promise((resolve) => setTimeout(resolve, 1)) }));
+  const { failed } = await shown(waiting, { cases: ['hooks-plain'], timeout: 1 });
+  expect(failed).toEqual([expect.stringMatching(/`timeout` were over.*Fake timers are on/s)]);
+});
+
+test('a suite leaves one record, which counts only if it is whole and its sources are unchanged', async () => {
+  await shown(cards(), { ...FEW, ...STORED });
+  gate('--write-policy', 'policy.json');
+  expect([records().length, judged().code]).toEqual([1, 0]);
+  await shown(cards(), { ...FEW, ...STORED }, /plain|some case/);
+  expect(judged().code).toBe(2);
+  await shown(cards(), { ...FEW, ...STORED });
+  expect([records().length, judged().code]).toEqual([1, 0]);
+  writeFileSync('cards.txt', 'changed');
+  expect(judged().code).toBe(2);
+  await shown(cards(), { cases: ['hooks-plain'], ...STORED });
+  expect(judged().code).toBe(1);
+});
+
+test('under FINALITY_GATED only a stored suite leaves its failures to the gate', async () => {
+  vi.stubEnv('FINALITY_GATED', 'true');
+  expect((await shown(cards(leavesNoMark), FEW)).failed).toHaveLength(2);
+  const { failed, skipped } = await shown(cards(leavesNoMark), { ...FEW, ...STORED, html: 'run.html' });
+  expect([failed, skipped]).toEqual([[], Array(2).fill(expect.stringMatching(/^left to the gate/))]);
+  expect(readFileSync('run.html', 'utf8')).toContain('Rules that are broken');
+});
+
+fullTest('a baseline accepts a bug that a case and the search find, and refuses a new one', async () => {
+  const anew = (hooks: CreateHooks) => {
+    rmSync('.finality', { recursive: true, force: true });
+    return shown(hooks, STORED);
+  };
+  expect((await anew(cards())).skipped).toHaveLength(3);
+  gate('--write-policy', 'policy.json');
+  await anew(cards(leavesNoMark));
+  expect(judged().out.match(/is violated/g)).toHaveLength(1);
+  expect(report('markdown').match(/^(####|\| violated)/gm)).toEqual(['####', '| violated']);
+  expect(JSON.parse(report('sarif')).runs[0].results).toMatchObject([{ ruleId: 'HOOK-RELEASE' }]);
+  const { code, out } = judged(
+    '--baseline',
+    'known.json',
+    '--update-baseline',
+    '--reason=later',
+    '--owner=cards',
+    '--expires=2099-01-01',
+  );
+  expect(code, out).toBe(0);
+  vi.stubEnv('FINALITY_GATED', 'true');
+  await anew(cards(leavesNoMark));
+  expect(report('markdown')).toContain('| random schedules | 24 |');
+  expect(judged('--baseline', 'known.json').code).toBe(0);
+  await anew(cards(leavesNoMark, refusesARepeat));
+  expect(judged('--baseline', 'known.json').code).toBe(1);
+});

@@ -1,0 +1,104 @@
+/** The vendor's guide as it is printed, in an empty project with the packed package, real vitest, and the step "Run" of the action. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { npm } from './installed.ts';
+import { blocksInProject, missingFrom, runBlocks } from './page-commands.ts';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const home = mkdtempSync(join(tmpdir(), 'finality-guide-'));
+const project = join(home, 'project');
+const blocks = blocksInProject('docs/guides/vendor.md');
+const inherited = Object.entries(process.env).filter(([name]) => !/^(VITEST|npm_config_local_prefix)/.test(name));
+const env: NodeJS.ProcessEnv = { ...Object.fromEntries(inherited), NO_COLOR: '1', npm_config_prefer_offline: 'true' };
+
+/** Other tests may be using `dist/`, so the package is built beside it. */
+beforeAll(() => {
+  const [built, staged] = [mkdtempSync(join(root, '.built-guide-')), join(home, 'package')];
+  execFileSync(process.execPath, ['scripts/build.mjs', built], { cwd: root });
+  cpSync(built, join(staged, 'dist'), { recursive: true });
+  rmSync(built, { recursive: true });
+  cpSync(join(root, 'starters'), join(staged, 'starters'), { recursive: true });
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  writeFileSync(join(staged, 'package.json'), JSON.stringify({ ...manifest, scripts: {} }));
+  npm(['pack', '--silent', '--pack-destination', home], staged);
+  env.FINALITY_PACKAGE = join(home, readdirSync(home).find((name) => name.endsWith('.tgz')) ?? '');
+  mkdirSync(project);
+});
+afterAll(() => rmSync(home, { recursive: true, force: true }));
+
+function shell(script: string, more: NodeJS.ProcessEnv = {}) {
+  const PATH = `${join(project, 'node_modules/.bin')}${delimiter}${env.PATH}`;
+  const options = { cwd: project, env: { ...env, PATH, ...more }, encoding: 'utf8' } as const;
+  const { status, stdout, stderr } = spawnSync('bash', ['-e', '-o', 'pipefail', '-c', script], options);
+  return { code: status, out: `${stdout}${stderr}` };
+}
+
+function action(filter = '') {
+  const { steps } = parse(readFileSync(join(root, 'action.yml'), 'utf8')).runs;
+  const [{ with: inputs }] = parse(blocks.find(({ info }) => info === 'yaml')?.text ?? '');
+  const summary = join(home, 'summary');
+  writeFileSync(summary, '');
+  const ended = shell(steps.find(({ id }: { id: string }) => id === 'run').run, {
+    FINALITY_RUN: `${inputs.run} ${filter}`,
+    FINALITY_POLICY: inputs.policy,
+    FINALITY_BASELINE: 'finality-baseline.json',
+    FINALITY_CI: 'none',
+    GITHUB_STEP_SUMMARY: summary,
+    GITHUB_OUTPUT: join(home, 'output'),
+    RUNNER_TEMP: home,
+    PAGE: 'page.html',
+  });
+  return { ...ended, summary: readFileSync(summary, 'utf8') };
+}
+
+test('its commands print what it shows', () => {
+  const withRegistry = { NODE_EXTRA_CA_CERTS: env.CERTIFICATES_FOR_NPM, ...env };
+  const ran = [
+    ...runBlocks(blocks.slice(0, 1), undefined, { path: project, env: withRegistry }).ran,
+    ...runBlocks(blocks.slice(1), undefined, { path: project, env }).ran,
+  ];
+  expect(ran).toHaveLength(6);
+  for (const { commands, code, output, shown } of ran)
+    expect([code, missingFrom({ output, shown })], `${commands}\n${output}`).toEqual([0, []]);
+});
+
+test('its files pass tsc --strict', () => {
+  const flags = `--strict --noEmit --skipLibCheck --module preserve --types node --typeRoots '${root}node_modules/@types'`;
+  expect(shell(`'${root}node_modules/.bin/tsc' ${flags} *.ts`)).toEqual({ code: 0, out: '' });
+});
+
+test('node:test runs the same hooks', () => {
+  const text = readFileSync(join(project, 'regression.test.ts'), 'utf8')
+    .replace("'vitest'", "'node:test'")
+    .replace(/import \{ createHooks.*/, "const createHooks = 'hooks:module:hooks.ts';")
+    .replace("'hooks-overtaking'", "$&, 'hooks-repeats', 'hooks-reverse'");
+  writeFileSync(join(project, 'suite.mjs'), text);
+  expect(shell('node --test --test-reporter=tap suite.mjs').out).toMatch(
+    /A repeated post.*# pass 2\n# fail 1\n.*# skipped 1/s,
+  );
+});
+
+test('the action is green with the known bug in its baseline', () => {
+  const { code, out, summary } = action();
+  expect(code, out).toBe(0);
+  expect(summary).toContain('accepted by the baseline');
+});
+
+test('the action is red for a suite that was filtered', () => {
+  const { code, out } = action('-t hooks-plain');
+  expect([code, out]).toEqual([2, expect.stringContaining('must run all its tests')]);
+});
+
+test('the action is red for a new bug, and its summary begins with an explanation', () => {
+  shell("sed -i '/if (!hold) run/d' hooks.ts; rm regression.test.ts");
+  const { code, out, summary } = action();
+  expect(code, out).toBe(1);
+  expect(out).not.toContain('a line of run failed');
+  expect(summary).toMatch(/^### .*violated.*\n\n#### the hook /);
+  expect(summary).toContain('#### the hook release is done, and a late reserve leaves a hold');
+});
