@@ -338,7 +338,7 @@ export class Incarnations<M extends Methods> {
 
   /** Of the user's own code, so not of a built-in target. */
   get exception(): Exception | undefined {
-    return this.options.target.survivesKill === undefined ? undefined : this.life?.exception;
+    return this.options.target.name.startsWith('builtin:') ? undefined : this.life?.exception;
   }
 
   private reasonOf(method: string, answer: Exclude<Answer<unknown>, { readonly kind: 'answered' }>): string {
