@@ -55,8 +55,10 @@ export function updated(
   const kept = accepted.filter(
     (each) => !checks.some((check) => isOf(each, check)) || failing.some((check) => isOf(each, check)),
   );
-  const added = failing
-    .filter((check) => !kept.some((each) => isOf(each, check)))
-    .map(({ suite, subject, name }): Accepted => ({ suite, subject, check: name, ...words }));
-  return { ...EMPTY_BASELINE, accepted: [...kept, ...added] };
+  /** Two runs may have the same check, and one entry accepts both. */
+  const entries = [...kept];
+  for (const { suite, subject, name } of failing)
+    if (!entries.some((each) => isOf(each, { suite, subject, name })))
+      entries.push({ suite, subject, check: name, ...words });
+  return { ...EMPTY_BASELINE, accepted: entries };
 }
