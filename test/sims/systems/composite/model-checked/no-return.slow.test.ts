@@ -32,7 +32,7 @@ describe('the point of no return of a simulated failure', () => {
     expect(pointOf('reference+M-20', 'I1', 'split-log')).toEqual({
       party: 'book',
       kind: 'log',
-      instead: [expect.stringMatching(/^notify: .*ABORT/)],
+      instead: [expect.stringMatching(/^notify writes ABORT: won/)],
     });
   });
 
@@ -40,7 +40,7 @@ describe('the point of no return of a simulated failure', () => {
     expect(pointOf('reference+M-31', 'WIN', 'split-log')).toEqual({
       party: 'coordinator',
       kind: 'log',
-      instead: [expect.stringMatching(/^coordinator: .*COMMIT/)],
+      instead: [expect.stringMatching(/^coordinator writes COMMIT: won/)],
     });
   });
 
@@ -48,7 +48,7 @@ describe('the point of no return of a simulated failure', () => {
     expect(pointOf('reference+M-05', 'BIND', 'hands')).toEqual({
       party: 'book',
       kind: 'message',
-      instead: [expect.stringMatching(/^book: is asked to prepare/)],
+      instead: [expect.stringMatching(/^book is asked to prepare/)],
     });
   });
 
