@@ -1,7 +1,8 @@
-/** `finality sim FILE`: many seeded runs of one document, judged by every property; or one of them as a trace. */
+/** `finality sim FILE`: many seeded runs of one document, judged by every property; or one run, as a trace or by a plan. */
 import { Command, Option } from 'commander';
+import { oneLine } from '../../reports/characters.ts';
 import type { Count } from '../../runs/inputs/documents.ts';
-import { type SimulateOptions, simulate, traceOfRun } from '../../runs/library/simulate.ts';
+import { runOfPlan, type SimulateOptions, simulate, traceOfRun } from '../../runs/library/simulate.ts';
 import { withPlanOptions } from '../options/campaign-plan.ts';
 import { type Reporting, typed, withReporting, withResume, withWorkers } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
@@ -31,6 +32,14 @@ export function simCommand(): Command {
     .option('--shard <i/n>', 'do only part i of n; `finality runs merge` puts the parts together')
     .addOption(
       new Option('--trace <k>', 'print run K as an NDJSON trace instead of judging runs').conflicts(NOT_FOR_A_TRACE),
+    )
+    .addOption(
+      new Option('--plan <file>', 'do one run with the faults of this plan, and show its steps').conflicts([
+        ...NOT_FOR_A_TRACE,
+        'trace',
+        'faults',
+        'seed',
+      ]),
     );
   return withReporting(withResume(command))
     .addHelpText(
@@ -52,6 +61,7 @@ Examples:
   finality sim act.json --runs 1000000 --seed 7
   finality sim act.json --faults coordinator-crash,loss   # only these two
   finality sim act.json --draft reference+M-17          # a timer that releases without reading the log
+  finality sim examples/invoice-strict.composite.json --plan examples/plans/coordinator-dies-after-commit.json
   finality sim act.json --draft published --json
   finality sim act.json --runs 20000000 --time-budget 10m --seed random --corpus failures
   finality sim act.json --runs 8000000 --shard 3/8     # then finality runs merge, when all eight are done
@@ -61,8 +71,12 @@ Examples:
   finality sim examples/workflows/order-payment-shipment.workflow.json --draft saga-reference+M-80    # timeouts as failures`,
     )
     .action(async (file: string) => {
-      const options = typed<SimulateOptions & Reporting & { readonly trace?: Count }>(command);
-      if (options.trace !== undefined) print(traceOfRun(file, options.trace, options).join('\n'));
+      const options = typed<SimulateOptions & Reporting & { readonly trace?: Count; readonly plan?: string }>(command);
+      if (options.plan !== undefined) {
+        const { lines, exitCode } = runOfPlan(file, options.plan, options);
+        process.exitCode = exitCode;
+        print(lines.map(oneLine).join('\n'));
+      } else if (options.trace !== undefined) print(traceOfRun(file, options.trace, options).join('\n'));
       else await runAndShow(options, (own) => simulate(file, { ...options, ...own, onFirstFailure: note }));
     });
 }

@@ -4,6 +4,7 @@ import type { Tape } from '../../sims/run/choices.ts';
 import type { Run } from '../../sims/run/run.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import type { Input } from '../library/given.ts';
+import { firstViolation, stepsOf } from '../library/single-run.ts';
 import type { Player } from './player.ts';
 
 /** The player of a document under a draft; without one, under the draft that the schedules are drawn for. */
@@ -52,23 +53,14 @@ export class Schedule<Id extends string = string, Scenario extends AnyScenario =
     const run = player.run(this.scenario, this.tape);
     const end = run.violations.length === 0 ? undefined : Math.max(...run.violations.map(({ at }) => at));
     const head = `scenario ${this.scenario.name} under ${player.system.name}, tape ${JSON.stringify(this.tape)}`;
-    return `${[head, ...player.describe(run, end)].join('\n')}\n`;
+    return `${[head, ...stepsOf(player.system, run, end)].join('\n')}\n`;
   }
 }
 
 /** `withSteps`: the counterexample shows the run under another draft, so the error must show this one. */
-function assertHolds(player: Player, run: Run, ids: readonly string[], withSteps: boolean): void {
-  const { system } = player;
-  const known = system.properties.map(({ id }) => id);
-  const unknown = ids.find((id) => !known.includes(id));
-  if (unknown !== undefined) throw new RangeError(`${system.name} has no property ${unknown}; use ${known.join(', ')}`);
-  const asserted = system.properties.filter((each) =>
-    ids.length === 0 ? system.isRequired(each) : ids.includes(each.id),
-  );
-  for (const { property, at } of run.violations.toSorted((a, b) => a.at - b.at)) {
-    const rule = asserted.find(({ id }) => id === property)?.rule;
-    if (rule === undefined) continue;
-    const steps = withSteps ? player.describe(run, at) : [];
-    throw new Error([`${property} is violated under ${system.name}: ${rule}`, ...steps].join('\n'));
-  }
+function assertHolds({ system }: Player, run: Run, ids: readonly string[], withSteps: boolean): void {
+  const violation = firstViolation(system, run, ids);
+  if (violation === undefined) return;
+  const steps = withSteps ? stepsOf(system, run, violation.at) : [];
+  throw new Error([violation.text, ...steps].join('\n'));
 }

@@ -15,8 +15,11 @@ import { searchCampaign } from '../../sims/run/search.ts';
 import { traceLines } from '../../sims/run/trace-lines.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import { onDemandPool } from '../../sims/workers/worker-pool.ts';
+import { EXIT, type ExitCode } from '../exit.ts';
+import { shownName } from '../files.ts';
 import { formOfCampaign } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
+import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, corpusFrom, durationFrom, integerFrom, shardFrom } from '../inputs/documents.ts';
 import { isOwnModel, isTask } from '../inputs/input-kind.ts';
 import { draftOf } from '../inputs/recorded-system.ts';
@@ -25,6 +28,7 @@ import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-
 import { notice } from '../notices.ts';
 import { headerOf, type OpenRun } from '../store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../store/results.ts';
+import { CUT_SHORT, PLAN_FILE, PlanRun, planSubjectOf } from './fault-plan.ts';
 import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
 import { finish, finishPart, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { onWorkers, type WorkerOptions, workersFrom } from './work.ts';
@@ -94,6 +98,26 @@ export function traceOfRun(input: Input, run: Count, options: TraceOptions = {})
   const simulation = system.simulation(act, scenario);
   simulation.run(choices);
   return traceLines(draftOf(system), runTape(system, act, scenario, choices.tape(simulation.sites)).trace);
+}
+
+/** The run of the fault plan in a file, and its verdict. A plan that did not happen as written is no pass. */
+export function runOfPlan(
+  input: Input,
+  path: string,
+  options: TraceOptions = {},
+): { readonly lines: readonly string[]; readonly exitCode: ExitCode } {
+  const subject = planSubjectOf(subjectOf(given(input, options), options));
+  const run = new PlanRun(subject, fileFrom(path, PLAN_FILE), shownName(path));
+  const ending = (exitCode: ExitCode, verdict: string) => ({ exitCode, lines: [...String(run).split('\n'), verdict] });
+  const violation = run.violation();
+  if (violation !== undefined) return ending(EXIT.violated, `violated: ${violation}`);
+  if (!run.quiet) return ending(EXIT.inconclusive, `inconclusive: ${CUT_SHORT}`);
+  if (run.unapplied.length > 0)
+    return ending(
+      EXIT.inconclusive,
+      'inconclusive: no required property is violated, but not all of the plan has applied',
+    );
+  return ending(EXIT.held, `held: this one run violates no property that is required of ${subject.system.name}`);
 }
 
 function subjectOf(asked: Given, options: TraceOptions): SimulationInput {

@@ -3,8 +3,8 @@
  * A site is a kind plus a party or link, without counters; each has its own sub-tape, so that deleting one choice does not
  * shift the others. A run is determined by (draft, scenario, tape): a seed only generates the tape.
  */
+import seedrandom from 'seedrandom';
 import * as z from 'zod';
-import { Alea } from './alea.ts';
 
 /** Recorded choices per site name. Past the end of a sub-tape every choice is 0. */
 export type Tape = Readonly<Record<string, readonly number[]>>;
@@ -26,29 +26,32 @@ export const tapeSchema = z.record(
 export const MENU = 64;
 
 export interface Choices {
-  /** `site` is an index into the scenario's finite list of site names; `n` at least 1. */
-  pick(site: number, n: number): number;
+  /**
+   * `site` is an index into the scenario's finite list of site names; `n` at least 1. `question` says what is being chosen there.
+   * A fault plan answers by it, while seeds and tapes go by the order alone.
+   */
+  pick(site: number, n: number, question?: string): number;
 }
 
 /** Draws from a generator and keeps what it drew, flat, so that a run costs no object per choice. */
 export class SeededChoices implements Choices {
-  private readonly random = new Alea();
+  private random: () => number;
   private sites = new Int32Array(1024);
   private values = new Int32Array(1024);
   private length = 0;
 
   constructor(seed: string) {
-    this.random.seed(seed);
+    this.random = seedrandom.alea(seed);
   }
 
   /** Starts over with another seed, keeping the buffers. */
   reseed(seed: string): void {
-    this.random.seed(seed);
+    this.random = seedrandom.alea(seed);
     this.length = 0;
   }
 
   pick(site: number, n: number): number {
-    const value = Math.floor(this.random.next() * n);
+    const value = Math.floor(this.random() * n);
     if (this.length === this.sites.length) {
       this.sites = grow(this.sites);
       this.values = grow(this.values);

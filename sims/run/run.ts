@@ -8,7 +8,7 @@ import type { PropertyId } from '../../properties/property.ts';
 import { hasProperty } from '../../properties/property-set.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import type { AnyScenario, Simulation, System } from '../system.ts';
-import { type Tape, TapeChoices } from './choices.ts';
+import { type Choices, type Tape, TapeChoices } from './choices.ts';
 import { Recorder, type RunStep } from './recorder.ts';
 
 export interface Violation {
@@ -47,10 +47,23 @@ export function recordedRun<Act, Scenario extends AnyScenario>(
   { act, scenario, tape }: Start<Act, Scenario>,
   simulation: Simulation,
 ): Run<Act, Scenario> {
+  const choices = new TapeChoices(tape, simulation.sites);
+  const recording = recordingOf(system, act, simulation, choices);
+  return { act, scenario, tape: choices.consumed(simulation.sites), ...recording };
+}
+
+/** What a run has shown, wherever its choices came from. */
+export type Recording = Pick<Run, 'trace' | 'steps' | 'violations' | 'quiet'>;
+
+export function recordingOf<Act, Scenario extends AnyScenario>(
+  system: System<Act, Scenario>,
+  act: Act,
+  simulation: Simulation,
+  choices: Choices,
+): Recording {
   const recorder = new Recorder();
   simulation.recorder = recorder;
   simulation.narrator = recorder;
-  const choices = new TapeChoices(tape, simulation.sites);
   const outcome = simulation.run(choices);
   simulation.recorder = undefined;
   simulation.narrator = undefined;
@@ -58,9 +71,6 @@ export function recordedRun<Act, Scenario extends AnyScenario>(
     !hasProperty(outcome.violated, index) ? [] : [{ property: id, at: simulation.violatedAt[index] as number }],
   );
   return {
-    act,
-    scenario,
-    tape: choices.consumed(simulation.sites),
     trace: system.trace(recorder, act),
     steps: recorder.steps(),
     violations,

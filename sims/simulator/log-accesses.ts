@@ -129,7 +129,9 @@ const isAwaited = (run: RunState, instance: number, access: number): boolean =>
   run.isDown[run.roster.partyOf(instance)] === 0 && run.logCalls[instance] === callOf(access);
 
 const drawLatency = (run: RunState, instance: number): number =>
-  run.latencyUnder(run.drawFault(run.menus.access, run.sites.log + run.roster.partyOf(instance), menu.LOG_DELAY));
+  run.latencyUnder(
+    run.drawFault(run.menus.access, run.sites.log + run.roster.partyOf(instance), menu.LOG_DELAY, 'reply'),
+  );
 
 function sendReply(run: RunState, instance: number, access: number, reply: number): number {
   if (run.scenario.logAccess === 'atomic') return isAwaited(run, instance, access) ? reply : NO_REPLY_YET;

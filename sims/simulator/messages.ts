@@ -68,7 +68,7 @@ function eventAtSink(run: RunState, index: number, child: number, message: numbe
   }
   const refusal = wiring.refusable[message];
   if (refusal === undefined) return message;
-  const isRefused = run.drawFault(run.menus.prepare, run.sites.prepare + child, 0) === REFUSE_ACT;
+  const isRefused = run.drawFault(run.menus.prepare, run.sites.prepare + child, 0, 'post') === REFUSE_ACT;
   if (isRefused) run.counters.strike(REFUSAL);
   /** A sink that posts immediately must verify the handle too (CEF-PRE-05, CEF-DIG-24). */
   const isAttempt = message === wiring.attempt || message === wiring.attemptAgain;

@@ -31,12 +31,12 @@ export function injectOutsideFault(run: RunState, place: number): void {
 function takesEffect(run: RunState, fault: Poke, site: number): boolean {
   const { choices, wiring, letters } = run;
   const { children, composites, preparing } = run.roster;
-  const composite = composites === 1 ? 0 : choices.pick(site, composites);
+  const composite = composites === 1 ? 0 : choices.pick(site, composites, 'composite');
   const firstChild = composite * children;
   run.narrator?.stimulus(run.now, POKE_WORDS[fault]);
   switch (fault) {
     case 'attack': {
-      const choice = choices.pick(site, 2 * children);
+      const choice = choices.pick(site, 2 * children, 'target');
       const child = choice >> 1;
       if (!isChildUp(run, child)) return false;
       /** One choice stands for both wrong ways to undo, because a further one would change what stored tapes mean. */
@@ -45,7 +45,7 @@ function takesEffect(run: RunState, fault: Poke, site: number): boolean {
       return true;
     }
     case 'revocation': {
-      const child = choices.pick(site, children + 1) - 1;
+      const child = choices.pick(site, children + 1, 'target') - 1;
       if (child === NO_CHILD) revokeCompositeHandle(run, composite);
       else {
         observe(run, letters.childRevoked, composite, child);
@@ -55,7 +55,7 @@ function takesEffect(run: RunState, fault: Poke, site: number): boolean {
       return true;
     }
     case 'stop': {
-      const child = choices.pick(site, preparing);
+      const child = choices.pick(site, preparing, 'target');
       if (!isChildUp(run, child)) return false;
       run.wasStopped[composite] = 1;
       observe(run, letters.stopped, composite, child);
@@ -63,13 +63,13 @@ function takesEffect(run: RunState, fault: Poke, site: number): boolean {
       return true;
     }
     case 'operator': {
-      run.operatorTarget = choices.pick(site, preparing);
-      const commits = run.haveEnoughPromised(composite) && choices.pick(site, 2) === 1;
+      run.operatorTarget = choices.pick(site, preparing, 'target');
+      const commits = run.haveEnoughPromised(composite) && choices.pick(site, 2, 'commits') === 1;
       stepOperator(run, composite, commits ? wiring.interveneCommit : wiring.interveneAbort);
       return true;
     }
     case 'impatience': {
-      const child = choices.pick(site, children);
+      const child = choices.pick(site, children, 'target');
       if (!isChildUp(run, child)) return false;
       stepChild(run, firstChild + child, wiring.childImpatient);
       return true;
@@ -105,7 +105,7 @@ function actAsRogue(run: RunState, composite: number, site: number): boolean {
   const { legRogue, headRogue } = run.wiring;
   const { children } = run.roster;
   const actsOfLegs = legRogue.length * children;
-  const choice = run.choices.pick(site, actsOfLegs + headRogue.length);
+  const choice = run.choices.pick(site, actsOfLegs + headRogue.length, 'target');
   if (run.compiled.draft.rules.coordinator !== 'rogue' || run.isDown[0] === 1) return false;
   if (choice >= actsOfLegs) stepHead(run, composite, headRogue[choice - actsOfLegs] as number);
   else stepLeg(run, composite * children + (choice % children), legRogue[Math.floor(choice / children)] as number);

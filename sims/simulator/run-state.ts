@@ -58,7 +58,7 @@ export class RunState {
   /** The number of events that have happened. */
   events = 0;
   /** The fault classes that are on in this run, as bits. */
-  private faultClasses = 0;
+  faultClasses = 0;
   private readonly classesOfScenario: number;
 
   readonly observed: Observed;
@@ -212,9 +212,9 @@ export class RunState {
    * Draws the fault at a choice point, or `BENIGN`. A caller that carries out only some fault classes names those as
    * `counted`.
    */
-  drawFault(menu: Menu, site: number, counted: number = this.faultClasses): number {
+  drawFault(menu: Menu, site: number, counted: number = this.faultClasses, question = 'fault'): number {
     if (!this.isInFaultWindow || (menu.any & this.faultClasses) === 0) return BENIGN;
-    const choice = this.choices.pick(site, MENU);
+    const choice = this.choices.pick(site, MENU, question);
     const injected = (menu.classes[choice] as number) & this.faultClasses & counted;
     if (injected !== 0) this.counters.strike(31 - Math.clz32(injected));
     return meaningOf(menu, choice, this.faultClasses);
@@ -223,7 +223,7 @@ export class RunState {
   /** Draws one of the scenario's delays. */
   drawDelay(site: number): number {
     const { delays } = this.timing;
-    return delays[this.choices.pick(site, MENU) % delays.length] as number;
+    return delays[this.choices.pick(site, MENU, 'delay') % delays.length] as number;
   }
 
   /** How long a message or an access to the log takes under this fault. */

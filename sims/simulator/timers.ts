@@ -11,7 +11,7 @@ export function arm(run: RunState, instance: number, timer: number, resumes: boo
   if (duration === Number.POSITIVE_INFINITY) return;
   const dueAt = resumes
     ? Math.max(run.now, run.timerDeadlines[slot] as number)
-    : run.now + byOwnClock(run, instance, duration);
+    : run.now + byOwnClock(run, instance, timer, duration);
   const generation = (run.timerGenerations[slot] as number) + 1;
   run.timerDeadlines[slot] = dueAt;
   run.timerGenerations[slot] = generation;
@@ -30,9 +30,9 @@ export function fires(run: RunState, slot: number, generation: number): boolean 
   return true;
 }
 
-function byOwnClock(run: RunState, instance: number, duration: number): number {
+function byOwnClock(run: RunState, instance: number, timer: number, duration: number): number {
   const party = run.roster.partyOf(instance);
-  const fault = run.drawFault(run.menus.clock, run.sites.clock + party);
+  const fault = run.drawFault(run.menus.clock, run.sites.clock + party, run.faultClasses, run.compiled.timers[timer]);
   if (fault === BENIGN) return duration;
   const tenths = SKEWS[fault - SKEW] as number;
   if (tenths > 10) run.hasSlowClock = true;

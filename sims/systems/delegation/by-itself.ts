@@ -35,14 +35,19 @@ export interface Arrival {
 export type Arrivals = readonly [readonly Arrival[], readonly Arrival[]];
 
 export function arrivalsIn(tables: readonly [MachineTable, MachineTable], planned: readonly Planned[]): Arrivals {
-  const at = (side: Side): readonly Arrival[] =>
-    tables[side].events.map(({ type }, number) => ({
+  function at(side: Side): readonly Arrival[] {
+    const table = tables[side];
+    const faultOfEvent = new Map(
+      planned
+        .filter((each) => each.side === side)
+        .flatMap(({ fault, events }) => events.map((event) => [table.event(event), fault] as const)),
+    );
+    return table.events.map(({ type }, number) => ({
       own: BY_ITSELF.findIndex(([of, each]) => of === side && type === each.type),
       isOfTheWorld: isOfTheWorld(type),
       canGetLost: canGetLost(type),
-      fault: planned.find(
-        (each) => each.side === side && each.events.some((event) => tables[side].event(event) === number),
-      )?.fault,
+      fault: faultOfEvent.get(number),
     }));
+  }
   return [at(DELEGATOR), at(ORGANIZATION)];
 }

@@ -34,7 +34,7 @@ export class TaskFaults {
 
   /** Faults sit at the top of a menu, so that lowering a choice is benign. */
   private isDrawn(site: number, fault: keyof DelegationFaults): boolean {
-    return this.isOn(fault) && this.choices.pick(site, MENU) >= MENU - this.scenario.faults[fault];
+    return this.isOn(fault) && this.choices.pick(site, MENU, fault) >= MENU - this.scenario.faults[fault];
   }
 
   /** Something that comes once, at some moment of the fault window, or not at all. It is counted when its party takes it. */
@@ -46,7 +46,7 @@ export class TaskFaults {
     if (!this.isDrawn(site, fault)) return undefined;
     /** Nothing planned happens before the first call usually ends. */
     const at = CALL + this.duration('delays', site) + this.choices.pick(site, 8) * spread;
-    const event = events[events.length === 1 ? 0 : this.choices.pick(site, events.length)];
+    const event = events[events.length === 1 ? 0 : this.choices.pick(site, events.length, 'event')];
     return event && { at, event };
   }
 
@@ -58,7 +58,7 @@ export class TaskFaults {
     return (
       hasCancelAndCompensate &&
       this.isOn('lateAnswer') &&
-      this.choices.pick(lateAnswerSite(this.scenario.tasks, task), 2) === 1
+      this.choices.pick(lateAnswerSite(this.scenario.tasks, task), 2, 'lateAnswer') === 1
     );
   }
 
@@ -81,6 +81,6 @@ export class TaskFaults {
   /** One of the scenario's delays or outages, in ms. */
   duration(of: 'delays' | 'outages', site: number): number {
     const all = this.scenario[of];
-    return all[this.choices.pick(site, all.length)] as number;
+    return all[this.choices.pick(site, all.length, 'duration')] as number;
   }
 }

@@ -152,7 +152,9 @@ export class DelegationSimulator implements Simulation {
     this.timers.reset();
     const { tasks, organizationLeaves } = this.scenario;
     this.faults.reset(choices);
-    this.goneFrom = organizationLeaves ? CALL * choices.pick(1 + ORGANIZATION, 8) : Number.POSITIVE_INFINITY;
+    this.goneFrom = organizationLeaves
+      ? CALL * choices.pick(1 + ORGANIZATION, 8, 'departure')
+      : Number.POSITIVE_INFINITY;
     this.narrator?.stimulus(0, 'tasks delegated');
     for (let task = 0; task < tasks; task++) {
       this.sayLetter(this.compiled.delegated(), task);
@@ -235,7 +237,7 @@ export class DelegationSimulator implements Simulation {
     if (others.length === 0 || !this.faults.strikes(site, 'refusal')) return event;
     return this.eventOf(
       ORGANIZATION,
-      others[others.length === 1 ? 0 : this.choices.pick(site, others.length)] as OrganizationEvent,
+      others[others.length === 1 ? 0 : this.choices.pick(site, others.length, 'wholly')] as OrganizationEvent,
     );
   }
 

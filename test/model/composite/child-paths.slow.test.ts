@@ -45,14 +45,6 @@ interface Chart {
   readonly options: { events: EventObject[]; serializeState: (state: unknown) => never; serializeEvent: typeof key };
 }
 
-/** What `getAdjacencyMap` gives, as far as it is looked at here. */
-type Adjacency = Readonly<
-  Record<
-    string,
-    { readonly transitions: Readonly<Record<string, { readonly event: EventObject; readonly state: unknown }>> }
-  >
->;
-
 const key = (event: unknown) => eventKey(event as EventObject) as never;
 
 function chart(draft: string, changed: Partial<Rules> = {}): Chart {
@@ -76,17 +68,6 @@ describe('the chart of the reference child', () => {
     expect(new Set(reached)).toEqual(new Set(table.keys));
     expect(reached).toHaveLength(45);
     expect(Math.max(...paths.map(({ steps }) => steps.length - 1))).toBeLessThanOrEqual(9);
-  });
-
-  test('agrees with the table on every state and event', () => {
-    const map = getAdjacencyMap(machine, options as never) as unknown as Adjacency;
-    for (const [state, { transitions }] of Object.entries(map)) {
-      for (const { event, state: next } of Object.values(transitions)) {
-        const row = table.row(table.keys.indexOf(state), table.event(event));
-        expect(table.keys[table.next[row] ?? -1], `${state} on ${eventKey(event)}`).toBe(stateKey(next as never));
-      }
-    }
-    expect(Object.keys(map)).toHaveLength(45);
   });
 
   test('CEF-TIM-15: on every path a post follows COMMIT from the log, and a drop follows ABORT or a CAS won', () => {

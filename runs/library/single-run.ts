@@ -1,0 +1,66 @@
+/** One run of a model in words: its steps, and its first violation. */
+import type { Observation } from '../../model/observation.ts';
+import { registrySteps } from '../../properties/registry-steps.ts';
+import { sentence } from '../../properties/sentences.ts';
+import type { Run } from '../../sims/run/run.ts';
+import type { System } from '../../sims/system.ts';
+
+/** Steps that are printed of one run. A longer run loses its middle, because a failure shows at the end. */
+const MAX_PRINTED_STEPS = 60;
+
+/** An access to the log and its consequence count as one step, but a reader needs both. */
+const ALWAYS_SHOWN: ReadonlySet<Observation['type']> = new Set([
+  'fault',
+  'stopped',
+  'timer.fired',
+  'log.answered',
+  'posted',
+  'released',
+]);
+
+/** One line for each step, fault and violation of a run, up to the observation with the `seq` of `end`. */
+export function stepsOf(
+  system: System,
+  { trace, scenario, violations }: Pick<Run, 'trace' | 'scenario' | 'violations'>,
+  end: number = trace.length - 1,
+): readonly string[] {
+  const cut = trace.slice(0, end + 1);
+  const steps = new Set([...registrySteps(cut), ...violations.map(({ at }) => at)]);
+  const isShared = system.sideBySide(scenario) > 1;
+  const shown = cut.filter(
+    ({ seq, type, role }) => steps.has(seq) || ALWAYS_SHOWN.has(type) || (type === 'stepped' && role === 'engine'),
+  );
+  /** A party that waits retries for a long time, so a step is shown once, with its count. */
+  const repeats = new Map<string, { readonly at: number; readonly times: number }>();
+  for (const each of shown) {
+    const violated = violations.filter(({ at }) => at === each.seq).map(({ property }) => property);
+    const text = `${sentence(each, isShared)}${violated.length === 0 ? '' : `  <- violates ${violated.join(', ')}`}`;
+    const { at, times } = repeats.get(text) ?? { at: each.at, times: 0 };
+    repeats.set(text, { at, times: times + 1 });
+  }
+  const lines = [...repeats].map(
+    ([text, { at, times }]) => `${String(at).padStart(8)} ms  ${text}${times === 1 ? '' : ` (first of ${times})`}`,
+  );
+  if (lines.length <= MAX_PRINTED_STEPS) return lines;
+  const half = MAX_PRINTED_STEPS / 2;
+  return lines.toSpliced(half, lines.length - MAX_PRINTED_STEPS, `  (${lines.length - MAX_PRINTED_STEPS} more steps)`);
+}
+
+/** Of these properties, or without any, of those that are required of the draft. */
+export function firstViolation(
+  system: System,
+  { violations }: Pick<Run, 'violations'>,
+  ids: readonly string[],
+): { readonly text: string; readonly at: number } | undefined {
+  const known = system.properties.map(({ id }) => id);
+  const unknown = ids.find((id) => !known.includes(id));
+  if (unknown !== undefined) throw new RangeError(`${system.name} has no property ${unknown}; use ${known.join(', ')}`);
+  const asserted = system.properties.filter((each) =>
+    ids.length === 0 ? system.isRequired(each) : ids.includes(each.id),
+  );
+  for (const { property, at } of violations.toSorted((a, b) => a.at - b.at)) {
+    const rule = asserted.find(({ id }) => id === property)?.rule;
+    if (rule !== undefined) return { text: `${property} is violated under ${system.name}: ${rule}`, at };
+  }
+  return undefined;
+}

@@ -1,0 +1,146 @@
+/** The entries of a fault plan for a composite. docs/reference/fast-check.md says what each does. */
+import { type Act, groupOf, resized, withChildren } from '../../composite/act.ts';
+import { SECOND } from '../../composite/engine-letters.ts';
+import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../fault-plan/language.ts';
+
+const AT_LOG_CALL = ['log reply lost', 'log request lost', 'log refuses without value', 'log replica answers'] as const;
+const AT_SINK = [
+  'prepare refused',
+  'store down',
+  'provider posts at once',
+  'other effect presented',
+  'other list presented',
+  'composite handle presented',
+] as const;
+const AT_CHILD = ['child handle revoked', 'early abort', 'effect changed', 'undo with a used handle'] as const;
+const BY_OPERATOR = ['operator aborts', 'operator decides'] as const;
+const AT_LOG = ['log restarts', 'log collects old decisions'] as const;
+/** These two are in the order of the simulator's acts of a rogue coordinator. */
+export const ROGUE_MESSAGES = ['rogue sends prepare', 'rogue sends COMMIT', 'rogue sends ABORT'] as const;
+export const ROGUE_ACTS = [
+  'rogue writes COMMIT',
+  'rogue writes ABORT',
+  'rogue reports EFFECTUATED',
+  'rogue reports ABORTED',
+  'rogue reports COMPENSATING',
+] as const;
+const SWITCHES = [
+  'patient coordinator',
+  'no restart of the coordinator',
+  'split log access',
+  'optional last child',
+] as const;
+const SECOND_COMPOSITES = ['second composite', 'second composite with the same id'] as const;
+
+type Of<Names extends readonly string[]> = Names[number];
+type Link = `${string} -> ${string}`;
+
+/** A fault at the `nth` message, call or timer of its kind, or after a step. */
+export type CountedFault = Readonly<
+  | { fault: 'crash'; party: string; afterStep: number; forMs: number }
+  | { fault: 'message lost'; link: Link; nth: number }
+  | { fault: 'message delayed' | 'message duplicated'; link: Link; nth: number; delayMs: number }
+  | { fault: 'partition'; link: Link; nth: number; forMs: number }
+  | { fault: 'log request delayed' | 'log reply delayed'; party: string; nth: number; delayMs: number }
+  | { fault: 'log unreachable' | 'log down'; party: string; nth: number; forMs: number }
+  | { fault: Of<typeof AT_LOG_CALL> | 'log gone'; party: string; nth: number }
+  | { fault: 'clock skew'; party: string; timer: string; nth: number; factor: 0.1 | 0.5 | 2 }
+  | { fault: Of<typeof AT_SINK> | 'post refused'; child: string; nth: number }
+>;
+
+/** A fault that comes from outside, whatever the parties are doing. */
+export type TimedFault = Readonly<
+  | {
+      fault: Of<typeof AT_CHILD | typeof BY_OPERATOR | typeof ROGUE_MESSAGES> | 'legal stop';
+      child: string;
+      atMs: number;
+    }
+  | { fault: Of<typeof AT_LOG | typeof ROGUE_ACTS> | 'composite handle revoked'; atMs: number }
+>;
+
+export type CompositeSetting = Readonly<
+  | { with: Of<typeof SWITCHES> }
+  | { with: Of<typeof SECOND_COMPOSITES> | 'second coordinator'; atMs: number }
+  | { with: 'children'; count: number }
+>;
+
+export type CompositePlanEntry = CountedFault | TimedFault | CompositeSetting;
+
+/** In thousandths of the smallest TTL. A message takes 1, so the short ones fall between the steps of a run without faults. */
+const DELAYS = [2, 4, 10, 50, 200, 450, 900, 980, 1000, 1020, 1100, 1300, 1600];
+const MOMENTS = [1, 2, 3, 4, 5, 6, 10, 50, 200, 450, 1000, 1100];
+const OUTAGES = [20, 60, 150, 700, 1100, 1500, 3000];
+const MOST_ADDED_CHILDREN = 8;
+
+const ttlsOf = (act: Act): readonly number[] => act.children.map(({ ttlMs }) => ttlMs);
+export const shortestTtl = (act: Act): number => Math.min(...ttlsOf(act));
+export const longestDuration = (act: Act): number => 4 * Math.max(...ttlsOf(act));
+
+const preparingIn = (act: Act): Act['children'] => act.children.filter((child) => groupOf(child) === 'preparing');
+const namesOf = (children: Act['children']): readonly string[] => children.map(({ child }) => child);
+
+/** The act with so many required children that prepare: the first ones of the document, and then copies of its first. */
+export function withPreparing(act: Act, count: number): Act {
+  const declared = preparingIn(act).length;
+  if (count <= declared) return withChildren(act, (index) => index < count || index >= declared);
+  const copies = resized(act, count).children.slice(declared, count);
+  return { ...act, children: act.children.toSpliced(declared, 0, ...copies) };
+}
+
+/** `timers` are the names of all timers of the draft. Acts of a rogue are drawn only if the draft has one. */
+export function compositeEntryKinds(act: Act, timers: readonly string[], hasRogue: boolean): readonly EntryKind[] {
+  const declared = preparingIn(act).length;
+  const largest = withPreparing(act, declared + MOST_ADDED_CHILDREN);
+  const [children, allChildren] = [namesOf(act.children), namesOf(largest.children)];
+  const linksOf = (coordinator: string, names: readonly string[]): readonly Link[] =>
+    names.flatMap((name): readonly Link[] => [`${coordinator} -> ${name}`, `${name} -> ${coordinator}`]);
+  const inMs = (thousandths: number): number => Math.max(1, Math.round((thousandths * shortestTtl(act)) / 1000));
+  const duration = (drawn: readonly number[]) => wholeNumber(1, longestDuration(act), drawn.map(inMs));
+
+  const child = oneOf(allChildren, children);
+  const preparingChild = oneOf(namesOf(preparingIn(largest)), namesOf(preparingIn(act)));
+  const party = oneOf(['coordinator', ...allChildren, SECOND], ['coordinator', 'coordinator', ...children]);
+  const allLinks = [...linksOf('coordinator', allChildren), ...linksOf(SECOND, allChildren)];
+  const link = oneOf(allLinks, linksOf('coordinator', children));
+  const timer = oneOf(timers, ['reservation', 'reservation', 'deadline', ...timers]);
+  const [delayMs, atMs, forMs] = [duration(DELAYS), duration(MOMENTS), duration(OUTAGES)];
+
+  type Fields = EntryKind['fields'];
+  const faults = (
+    mostDrawn: number,
+    names: readonly (CountedFault | TimedFault)['fault'][],
+    fields: Fields,
+  ): EntryKind => ({ key: 'fault', names, fields, mostDrawn });
+  const setting = (names: readonly CompositeSetting['with'][], fields: Fields = {}): EntryKind => ({
+    key: 'with',
+    names,
+    fields,
+    mostDrawn: 1,
+  });
+  return [
+    faults(8, ['crash'], { party, afterStep: ordinal(7), forMs }),
+    faults(6, ['message lost'], { link, nth: ordinal(3) }),
+    faults(8, ['message delayed'], { link, nth: ordinal(3), delayMs }),
+    faults(4, ['message duplicated'], { link, nth: ordinal(3), delayMs }),
+    faults(3, ['partition'], { link, nth: ordinal(3), forMs }),
+    faults(10, ['log request delayed'], { party, nth: ordinal(3), delayMs }),
+    faults(6, ['log reply delayed'], { party, nth: ordinal(3), delayMs }),
+    faults(4, ['log unreachable', 'log down'], { party, nth: ordinal(3), forMs }),
+    faults(12, AT_LOG_CALL, { party, nth: ordinal(3) }),
+    faults(1, ['log gone'], { party, nth: ordinal(6) }),
+    faults(6, ['clock skew'], { party, timer, nth: ordinal(1), factor: oneOf([0.1, 0.5, 2]) }),
+    faults(2, AT_SINK, { child, nth: ordinal(2) }),
+    faults(4, ['post refused'], { child, nth: ordinal(2) }),
+    faults(3, AT_CHILD, { child, atMs }),
+    faults(2, ['legal stop'], { child: preparingChild, atMs }),
+    faults(2, BY_OPERATOR, { child: preparingChild, atMs }),
+    faults(1, ['composite handle revoked'], { atMs }),
+    faults(2, AT_LOG, { atMs }),
+    faults(hasRogue ? 3 : 0, ROGUE_MESSAGES, { child, atMs }),
+    faults(hasRogue ? 3 : 0, ROGUE_ACTS, { atMs }),
+    ...SWITCHES.map((name) => setting([name])),
+    setting(SECOND_COMPOSITES, { atMs }),
+    setting(['second coordinator'], { atMs }),
+    setting(['children'], { count: wholeNumber(1, declared + MOST_ADDED_CHILDREN, oneTo(declared + 2)) }),
+  ];
+}

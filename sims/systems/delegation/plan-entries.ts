@@ -1,0 +1,70 @@
+/** The entries of a fault plan for a delegated task. docs/reference/fast-check.md says what each does. */
+import { APPROVAL_FLAWS, type ApprovalFlaw, FLAWS, type Flaw } from '../../../model/delegation/words.ts';
+import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../fault-plan/language.ts';
+import { CALL, ROLES } from './timing.ts';
+
+const LINKS = ['delegator -> organization', 'organization -> delegator'] as const;
+const AT_WORK = ['call has no effect', 'message to a delegate lost', 'answer follows the end'] as const;
+const REFUSALS = ['undo refused', 'undo refused in part'] as const;
+const FAILURES = ['task fails', 'task rejected'] as const;
+const VISITS = ['release requested', 'archive job', 'reconciliation'] as const;
+const ACCIDENTS = ['identity revoked', 'unasked write-off', 'late answer', 'run repeats'] as const;
+const FORGERIES = ['forged acknowledgement', 'forged declaration'] as const;
+
+type Of<Names extends readonly string[]> = Names[number];
+type Link = Of<typeof LINKS>;
+
+/** A fault at the `nth` message or call of its kind, or after a message. */
+export type CountedTaskFault = Readonly<
+  | { fault: 'crash'; party: Of<typeof ROLES>; afterMessage: number; forMs: number }
+  | { fault: 'message lost'; link: Link; nth: number }
+  | { fault: 'message delayed' | 'message duplicated'; link: Link; nth: number; delayMs: number }
+  | { fault: 'partition'; link: Link; nth: number; forMs: number }
+  | { fault: 'work delayed'; nth: number; delayMs: number }
+  | { fault: Of<typeof AT_WORK | typeof REFUSALS>; nth: number }
+>;
+
+/** What people, jobs and accidents do, whatever the two parties are doing. */
+export type TimedTaskFault = Readonly<
+  | { fault: 'cancel' | Of<typeof FAILURES | typeof VISITS | typeof ACCIDENTS>; atMs: number }
+  | { fault: Of<typeof FORGERIES>; flaw: Flaw; atMs: number }
+  | { fault: 'wrong approval'; flaw: ApprovalFlaw; atMs: number }
+>;
+
+export type Departure = Readonly<{ fault: 'organization gone'; atMs: number }>;
+
+export type TaskPlanEntry = CountedTaskFault | TimedTaskFault | Departure;
+
+export const LONGEST_MS = 10_000;
+
+const link = oneOf(LINKS);
+const delayMs = wholeNumber(1, LONGEST_MS, [15, 40, 90, 200, 450, 1_100]);
+const forMs = wholeNumber(1, LONGEST_MS, [150, 700, 2_500]);
+const WHILE_IT_RUNS = [1, 15, 30, 60, 90, 120, 200];
+const LATER = [300, 600, 1_200, 2_500];
+const afterStart = (drawn: readonly number[]) => wholeNumber(1, LONGEST_MS, drawn);
+const atMs = afterStart([...WHILE_IT_RUNS, ...LATER]);
+
+const faults = (
+  mostDrawn: number,
+  names: readonly TaskPlanEntry['fault'][],
+  fields: EntryKind['fields'],
+): EntryKind => ({ key: 'fault', names, fields, mostDrawn });
+
+export const TASK_ENTRY_KINDS: readonly EntryKind[] = [
+  { ...faults(1, ['cancel'], { atMs: afterStart(WHILE_IT_RUNS) }), isUsual: true },
+  faults(3, ['crash'], { party: oneOf(ROLES), afterMessage: ordinal(4), forMs }),
+  faults(5, ['message lost'], { link, nth: ordinal(5) }),
+  faults(5, ['message delayed'], { link, nth: ordinal(5), delayMs }),
+  faults(5, ['message duplicated'], { link, nth: ordinal(5), delayMs }),
+  faults(2, ['partition'], { link, nth: ordinal(5), forMs }),
+  faults(3, ['work delayed'], { nth: ordinal(4), delayMs }),
+  faults(3, AT_WORK, { nth: ordinal(2) }),
+  faults(2, REFUSALS, { nth: ordinal(3) }),
+  faults(1, FAILURES, { atMs: afterStart(WHILE_IT_RUNS) }),
+  faults(2, VISITS, { atMs }),
+  ...ACCIDENTS.map((name) => faults(1, [name], { atMs })),
+  faults(2, FORGERIES, { flaw: oneOf(FLAWS), atMs }),
+  faults(2, ['wrong approval'], { flaw: oneOf(APPROVAL_FLAWS), atMs }),
+  faults(1, ['organization gone'], { atMs: oneOf(oneTo(7).map((calls) => calls * CALL)) }),
+];

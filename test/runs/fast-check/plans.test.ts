@@ -1,0 +1,90 @@
+/** A plan does what it says, and one that cannot be understood is refused. */
+import { type CompositePlan, compositeModel, taskModel } from 'composite-finality/fast-check';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+
+const INVOICE = 'examples/invoice-strict.composite.json';
+const invoice = compositeModel(INVOICE);
+const purchase = taskModel('examples/a2a/purchase.task.json');
+const CRASH = { fault: 'crash', party: 'coordinator', afterStep: 1, forMs: 400 } as const;
+
+const observed = (plan: CompositePlan, type: string) => invoice.run(plan).trace.filter((each) => each.type === type);
+
+test('a crash hits its party, and lasts as long as the plan says', () => {
+  const property = fc.property(
+    fc.constantFrom('coordinator', 'pay', 'notify'),
+    fc.integer({ min: 1, max: 120_000 }),
+    (party, forMs) => {
+      const plan = [{ ...CRASH, party, forMs }];
+      const [crash] = observed(plan, 'crashed');
+      expect(observed(plan, 'restarted')).toMatchObject([{ party, at: Number(crash?.at) + forMs }]);
+    },
+  );
+  fc.assert(property, { numRuns: 20 });
+});
+
+test('faults from outside come at their moments, in whatever order they are written', () => {
+  const plan: CompositePlan = [
+    { fault: 'legal stop', child: 'notify', atMs: 777 },
+    { fault: 'legal stop', child: 'book', atMs: 31 },
+  ];
+  expect(observed(plan, 'stopped')).toMatchObject([
+    { child: 'book', at: 31 },
+    { child: 'notify', at: 777 },
+  ]);
+  expect(String(purchase.run([{ fault: 'cancel', atMs: 37 }]))).toContain(' 37 ms  delegator CANCELS');
+});
+
+test('a skewed timer fires first', () => {
+  const skew = { fault: 'clock skew', party: 'pay', timer: 'reservation', nth: 1, factor: 0.1 } as const;
+  const [first] = observed([{ ...CRASH, forMs: 60_000 }, skew], 'timer.fired');
+  expect(first).toMatchObject({ party: 'pay', timer: 'reservation', at: 3_040 });
+});
+
+test('the calls of the log are counted alike if each takes three steps', () => {
+  const plan: CompositePlan = [{ with: 'split log access' }, { fault: 'log reply lost', party: 'pay', nth: 2 }];
+  const ofPay = observed(plan, 'log.answered').filter(({ party }) => party === 'pay');
+  expect(ofPay.map(({ value }) => value)).toEqual(['EMPTY', undefined, 'COMMIT']);
+});
+
+test.each([
+  [1, ['pay']],
+  [5, ['pay', 'book', 'notify', 'pay-4', 'pay-5']],
+])('a plan may have %i children', (count, names) => {
+  expect(observed([{ with: 'children', count }], 'posted').map(({ party }) => party)).toEqual(names);
+});
+
+test('the run names the entries that never applied', () => {
+  const idle: CompositePlan = [
+    { ...CRASH, forMs: 900 },
+    { ...CRASH, party: 'pay', afterStep: 99 },
+    { ...CRASH, party: 'coordinator-2' },
+    { fault: 'legal stop', child: 'pay-4', atMs: 10 },
+    { fault: 'rogue writes COMMIT', atMs: 10 },
+  ];
+  const run = invoice.run([CRASH, ...idle]);
+  expect(run.unapplied).toEqual(idle);
+  expect(String(run)).toContain(`Never applied: ${JSON.stringify(idle[1])}`);
+});
+
+test.each([
+  [[{ ...CRASH, party: 'bank' }], /at \/0\/party: "party" cannot be "bank"\n.*"coordinator", "pay"/],
+  [[CRASH, { fault: 'crush' }], /at \/1\/fault: "fault" cannot be "crush"\n.*"crash"/],
+  [[{ with: 'luck' }], /"with" cannot be "luck"/],
+  [[{ ...CRASH, nth: 2 }], /"crash" has no field "nth"/],
+  [[{ ...CRASH, forMs: undefined }], /"forMs" is missing/],
+  [[{ ...CRASH, forMs: 1e9 }], /from 1 to 120000/],
+  [[{ ...CRASH, afterStep: 0 }], /"afterStep" cannot be 0/],
+  [[null], /"fault" is missing/],
+  [[[CRASH]], /leave out the outer brackets/],
+  [CRASH, /a fault plan is a list/],
+  [Array.from({ length: 11 }, (_, index) => ({ ...CRASH, forMs: index + 1 })), /10 different values of "forMs"/],
+])('a wrong plan is refused: %#', (plan, message) => {
+  expect(() => invoice.run(plan as never)).toThrow(message);
+});
+
+test('an unknown option, property or kind of document is refused', () => {
+  expect(() => compositeModel(INVOICE, { faults: 'none' } as never)).toThrow('no option "faults"');
+  expect(() => invoice.run([]).assertHolds('T9' as never)).toThrow('has no property T9');
+  expect(() => taskModel(INVOICE)).toThrow('is a composite, not a delegated task');
+});
