@@ -156,7 +156,7 @@ export function evidenceOfFound(found: FoundScheduleResult, tested: Tested): Evi
     label,
     rule,
     clauses: [],
-    where: { name: 'run', value: `${run === null ? 'of a file' : grouped(run)}${once}` },
+    where: { name: 'run', value: `${run === null ? 'of the given schedule' : grouped(run)}${once}` },
     seen,
     ...(found.case?.reasons === undefined ? {} : { reasons: found.case.reasons }),
     schedule,

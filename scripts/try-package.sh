@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the examples of docs/reference/library.md in an empty project with the packed package: under vitest, under node:test, and
+# Runs the examples of docs/reference/library.md and fast-check.md in an empty project with the packed package: under vitest, under node:test, and
 # through the type checker. An example whose first line is `// FILE` is a part of that file.
 # Usage: scripts/try-package.sh PACKED.tgz
 set -euo pipefail
@@ -18,9 +18,13 @@ npm install --prefer-offline --no-audit --no-fund --loglevel error "$packed" "$(
 PATH=$PWD/node_modules/.bin:$PATH
 finality init typescript >/dev/null
 finality init saga typescript >/dev/null
+finality init hooks typescript --module >/dev/null
+rm hooks.test.ts
+cp "$root"/test/runs/fast-check/project/* .
+tsx paste.ts >pasted.test.ts
 awk '/^```/ { first = ($0 == "```ts"); file = ""; next }
   first { first = 0; if ($0 ~ /^\/\/ [a-z.]+\.ts$/) file = $2 }
-  file { print >> file }' node_modules/composite-finality/docs/reference/library.md
+  file { print >> file }' node_modules/composite-finality/docs/reference/{library,fast-check}.md
 before=$(ls -A)
 
 export TMPDIR=$work/tmp NO_COLOR=1
@@ -29,15 +33,15 @@ vitest=$!
 failed=0
 node --import tsx --test --test-reporter tap finality.node.ts >"$work/node.log" 2>&1 || { cat "$work/node.log"; failed=1; }
 node "$root/node_modules/typescript/bin/tsc" --noEmit --strict --skipLibCheck --module nodenext --target es2023 \
-  --allowImportingTsExtensions --types node finality.test.ts finality.node.ts || failed=1
+  --allowImportingTsExtensions --types node *.test.ts finality.node.ts || failed=1
 wait "$vitest" || { cat "$work/vitest.log"; failed=1; }
 
 node - "$work/vitest.json" <<'END'
 const tests = require(process.argv[2]).testResults.flatMap((file) => file.assertionResults);
 for (const { status, fullName, failureMessages } of tests) if (status === 'failed') console.log(fullName, failureMessages);
 const count = (status, start = '') => tests.filter((each) => each.status === status && each.fullName.startsWith(start)).length;
-const passed = ['sink conformance', 'log conformance', 'saga conformance', 'two-phase commit'].map((start) => count('passed', start));
-console.log(`vitest: ${count('passed')} passed (sink, log, saga, protocol: ${passed.join(', ')}), ${count('skipped')} skipped`);
+const passed = ['sink conformance', 'log conformance', 'saga conformance', 'two-phase commit', 'the hooks leave', 'the counterexample'].map((start) => count('passed', start));
+console.log(`vitest: ${count('passed')} passed (sink, log, saga, protocol, fast-check, pasted: ${passed.join(', ')}), ${count('skipped')} skipped`);
 if (passed.includes(0) || count('skipped') === 0) process.exit(1);
 END
 echo "node:test: $(grep -E '^# (pass|skipped) ' "$work/node.log" | tr -d '#' | xargs)"

@@ -16,7 +16,7 @@ import { Spare } from '../search/spare.ts';
 import { type Extent, type Outcome, Tally } from '../search/tally.ts';
 import type { TrialSettings } from '../trial.ts';
 import { Batches } from './batches.ts';
-import { SchedulePlayer } from './generated-case.ts';
+import { type Play, SchedulePlayer } from './generated-case.ts';
 import { introduced, type Notes } from './one-case.ts';
 import {
   batchSize,
@@ -37,6 +37,8 @@ export interface SearchOptions extends TrialSettings {
   readonly knownRules?: ReadonlySet<string>;
   /** True once the time budget is used up. It limits the `runs` of the plan, and raises the role's default. */
   readonly isOutOfTime?: () => boolean;
+  /** Given if the corpus was drawn without knowing the target, so that its faults need not find their calls. It is told of each run. */
+  readonly onDrawnSchedule?: (play: Play) => void;
   /** Told after each batch. `of`: null if the time budget decides. */
   readonly searching?: (played: number, of: number | null, failures: number) => void;
 }
@@ -151,6 +153,9 @@ export class Search {
   }
 
   private async playCorpus(player: SchedulePlayer): Promise<Replayed> {
+    const { onDrawnSchedule } = this.options;
+    const whyNot = onDrawnSchedule && this.generator.whyNot?.(this.notes.learnt, this.notes.isDriven);
+    if (whyNot) return { found: [], stuck: { fault: 'limit', why: whyNot } };
     const found: FoundScheduleResult[] = [];
     let stuck: Replayed['stuck'] = null;
     for (const [index, saved] of this.plan.corpus.entries()) {
@@ -159,13 +164,14 @@ export class Search {
         continue;
       }
       const play = await player.play(`saved-${index + 1}`, saved);
+      onDrawnSchedule?.(play);
       const { verdict } = play.result;
       const label = play.broken.find((each) => saved.breaks.includes(each)) ?? play.broken[0];
       for (const warning of play.warnings) this.notes.oddities.add(warning);
       if (label !== undefined) found.push(player.finding(label, null, play));
       else if (verdict.verdict === 'could not run') stuck ??= { fault: verdict.fault, why: verdict.why };
       else if (verdict.verdict === 'not applicable') stuck ??= { fault: 'limit', why: verdict.why };
-      else if (saved.steps.length > 0 && play.schedule.steps.length === 0)
+      else if (onDrawnSchedule === undefined && saved.steps.length > 0 && play.schedule.steps.length === 0)
         stuck ??= { fault: 'limit', why: `the target no longer makes the calls of ${scheduleText(saved.steps)}` };
     }
     return { found, stuck };

@@ -28,7 +28,10 @@ import { plansOf } from './plans.ts';
 import { Player } from './player.ts';
 
 export type { Tape } from '../../sims/run/choices.ts';
+export { type HooksSchedule, hooksSchedules } from './hooks-schedules.ts';
+export { type RunScheduleOptions, runSchedule, type ScheduleRun } from './run-schedule.ts';
 export type { PlayedRun, Schedule } from './schedule.ts';
+export { type SinkSchedule, sinkSchedules } from './sink-schedules.ts';
 export type { CompositePlanEntry, PlanRun, Schedules, TaskPlanEntry };
 export type CompositePlan = readonly CompositePlanEntry[];
 export type TaskPlan = readonly TaskPlanEntry[];

@@ -4,7 +4,7 @@ import { variant, wrap } from '../../../harness/mutant.ts';
 import { setTimeout } from '../../../io/timers.ts';
 import { notNow, rejected } from '../../../kit/sink/answers.ts';
 import { MACHINE_CLOCK } from '../../../kit/sink/clock.ts';
-import { type Entry, isOpen } from '../../../kit/sink/journal.ts';
+import { childKey, type Entry, isOpen } from '../../../kit/sink/journal.ts';
 import type { Heard } from '../../../kit/sink/log-client.ts';
 import { oneTurnForAll } from './concurrency.ts';
 import { claim, DONE, onAnswer, onCall, RESERVED, type Sink, type SinkMutants, whenHeard, whenTold } from './hooks.ts';
@@ -93,8 +93,9 @@ export const VARIANTS = {
   ),
   namesReservationsByChild: variant('Has one reservation name for each child.', ({ reservations, journal }) =>
     wrap(reservations, 'newId', (_, { compositeId, childId }) => {
-      journal.owed.delete(`${compositeId} ${childId}`);
-      return `${compositeId} ${childId}`;
+      const name = childKey({ compositeId, childId });
+      journal.owed.delete(name);
+      return name;
     }),
   ),
   takesRefusedReservesForLost: variant('Releases even after a reservation has definitely failed.', (sink) =>

@@ -1,6 +1,7 @@
 /** Draws scenarios: each composite gets a life, the lives are interleaved, and other events fall between their steps. */
 import type { Dice } from '../../../harness/search/dice.ts';
 import { WRONG } from '../cases/wrong-handles.ts';
+import { type Names, SIBLINGS, TWINS } from './confusable-names.ts';
 import {
   type Composite,
   EVENTS,
@@ -14,43 +15,14 @@ import {
 const DAY_MS = 24 * 3_600_000;
 const VALUES = ['COMMIT', 'ABORT'] as const;
 
-type Names = Pick<Composite, 'called' | 'childIds' | 'isLong'>;
-const named = (called: string, childId: string): Names => ({ called, childIds: [childId] });
-
-/** Names of two composites that a careless key takes for one. */
-const TWINS: readonly ((dice: Dice) => readonly [Names, Names])[] = [
-  () => [named('order', 'pay'), named('ORDER', 'Pay')],
-  () => [named('order', 'pay'), named('order ', ' pay')],
-  () => [named('order', 'pay'), named('order ', 'pay')],
-  () => [named('caf\u00e9', 'pay'), named('cafe\u0301', 'pay')],
-  /** Not digits alone: a composite without a name is called by its number. */
-  () => [named('n1', 'pay'), named('n12', 'pay')],
-  () => [named('order', 'pay'), named('order', 'ship')],
-  (dice) => {
-    const between = dice.one(['', '-', '.', ':', '_', '/', '|', ' ']);
-    return [named(`x${between}a`, 'b'), named('x', `a${between}b`)];
-  },
-  () => [
-    { ...named('1', '1'.padStart(128, 'x')), isLong: true },
-    { ...named('2', '1'.padStart(128, 'x')), isLong: true },
-  ],
-  (dice) => {
-    const odd = dice.one(['__proto__', 'constructor', 'a/../b', 'o\'clock "x"', 'two\nlines', '%00 %2F', '\u{1f9fe}']);
-    return [named(odd, odd), named(`${odd}.`, odd)];
-  },
-];
-/** Ids of siblings that a careless key takes for one. */
-const SIBLINGS = [
-  ['pay', 'Pay', 'PAY'],
-  ['pay', 'pay ', ' pay'],
-  ['pay', 'pay1', 'pay12'],
-  ['caf\u00e9', 'cafe\u0301', 'cafe'],
-  ['1', '2', '3'].map((end) => end.padStart(128, 'x')),
-];
+function drawTwins(dice: Dice): readonly Names[] {
+  const pairs = dice.one(TWINS);
+  return pairs.length === 1 ? pairs.flat() : dice.one(pairs);
+}
 
 function drawComposites(dice: Dice): readonly Composite[] {
   const count = dice.weighted([1, 2, 3, 5, 30], (each) => (each === 30 ? 0.12 : 1));
-  const twins = count > 1 && dice.chance(0.35) ? dice.one(TWINS)(dice) : [];
+  const twins = count > 1 && dice.chance(0.35) ? drawTwins(dice) : [];
   const areEqual = dice.chance(0.15);
   const handleIds = dice.chance(0.35) ? dice.one(['long', 'punctuated'] as const) : undefined;
   let next = 0;

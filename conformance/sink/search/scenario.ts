@@ -81,7 +81,7 @@ export const scenarioSchema: z.ZodType<Scenario> = z.strictObject({
   steps: z.array(z.discriminatedUnion('do', [...stepSchema.options, ...furtherStep.options])).max(2_000),
 });
 
-function childrenIn(step: ScenarioStep): readonly number[] {
+export function childrenIn(step: ScenarioStep): readonly number[] {
   if (step.do === 'overlap') return [step.first, ...step.others].map((each) => each.child);
   if (step.do === 'foreign handle') return [step.child, step.to];
   if (step.do === 'store down') return [step.during.child];

@@ -24,7 +24,7 @@ const scenarioSchema = z.strictObject({
 });
 type Scenario = z.infer<typeof scenarioSchema>;
 
-const WIRE_FAULTS = {
+export const WIRE_FAULTS = {
   'answer-lost': { text: 'the answer of the hook did not reach the kit' },
   'call-late': { text: 'the call reached the hook after all others' },
   restart: { text: 'the hooks were killed before the call', kills: true },

@@ -1,0 +1,24 @@
+/** Lists that are often empty, and that fast-check can always shrink to empty. */
+import fc from 'fast-check';
+
+export type Lists<Item> = fc.Arbitrary<readonly Item[]>;
+
+/** The list in so many of 100 draws, and otherwise an empty one. */
+export const inPercent = <Item>(percent: number, list: Lists<Item>): Lists<Item> =>
+  fc.oneof(
+    { withCrossShrink: true },
+    { arbitrary: fc.constant([]), weight: 100 - percent },
+    { arbitrary: list, weight: percent },
+  );
+
+/** It has no `minLength`, with which fast-check would keep a last item that the failure does not need. */
+export const upTo = <Item>(most: number, item: fc.Arbitrary<Item>): Lists<Item> =>
+  fc.array(item, { maxLength: most, size: 'max' });
+
+export const concatenated = <Item>(...lists: readonly Lists<Item>[]): Lists<Item> =>
+  fc.tuple(...lists).map((parts) => parts.flat());
+
+/** An object with the usual prototype, so that fast-check prints it as JSON. */
+export const plainRecord = <const Value>(
+  fields: { [Name in keyof Value]: fc.Arbitrary<Value[Name]> },
+): fc.Arbitrary<Value> => fc.record(fields, { noNullPrototype: true }) as fc.Arbitrary<Value>;

@@ -1,0 +1,113 @@
+/** Runs one drawn schedule against a real sink or hooks, with the trial and the rules of `finality test`. */
+import fc from 'fast-check';
+import type { Play } from '../../harness/runner/generated-case.ts';
+import { runSuite } from '../../harness/runner/suite.ts';
+import type { Injection } from '../../harness/search/faults.ts';
+import type { CreateHooks } from '../../kit/hooks/instance.ts';
+import type { ConformanceResult } from '../../properties/results/result.ts';
+import { failureMessage } from '../../reports/text/test-failure.ts';
+import { InputError, usageError } from '../input-error.ts';
+import { ConformanceRun } from '../library/conformance.ts';
+import type { ConformanceOptions } from '../library/conformance-plan.ts';
+import type { AnyTarget, TargetInput } from '../library/target.ts';
+import { CALL_OF_HOOKS, type HooksSchedule } from './hooks-schedules.ts';
+import { CALL_OF_SINK, type SinkSchedule } from './sink-schedules.ts';
+
+const OPTIONS = [
+  'level',
+  'callTimeout',
+  'timeout',
+  'probe',
+  'startCmd',
+  'killCmd',
+  'headers',
+  'yesSandbox',
+  'signal',
+  'verbose',
+] as const;
+
+export interface RunScheduleOptions extends Pick<ConformanceOptions, (typeof OPTIONS)[number]> {
+  /** For your own assertions. It is called once the schedule has passed and the target has stopped, before `dataDir` is removed. */
+  readonly afterwards?: (run: ScheduleRun & { readonly dataDir: string }) => unknown;
+}
+
+export interface ScheduleRun {
+  /** The faults that were injected, in their order. */
+  readonly applied: readonly Injection<string>[];
+  /** The faults whose call never came, or could not have them. */
+  readonly unapplied: readonly Injection<string>[];
+  /** What a run against this target cannot show. */
+  readonly notSeen: readonly string[];
+}
+
+/** It rejects with the explained failure, and also if the schedule could not be judged. */
+export function runSchedule(
+  role: 'hooks',
+  target: CreateHooks | string,
+  schedule: HooksSchedule,
+  options?: RunScheduleOptions,
+): Promise<ScheduleRun>;
+export function runSchedule(
+  role: 'sink',
+  target: TargetInput,
+  schedule: SinkSchedule,
+  options?: RunScheduleOptions,
+): Promise<ScheduleRun>;
+export async function runSchedule(
+  role: 'sink' | 'hooks',
+  target: AnyTarget,
+  schedule: SinkSchedule | HooksSchedule,
+  { afterwards, ...options }: RunScheduleOptions = {},
+): Promise<ScheduleRun> {
+  const unknown = Object.keys(options).find((name) => !OPTIONS.some((known) => known === name));
+  if (unknown !== undefined)
+    throw usageError(`runSchedule has no option "${unknown}"`, `It has ${OPTIONS.join(', ')} and afterwards.`);
+  if (typeof schedule !== 'object') throw usageError('runSchedule needs a schedule, with "scenario" and "steps"');
+
+  const run = new ConformanceRun(role, target, { ...options, schedule }, true);
+  refuseUnknownCalls(schedule.steps, run.role.name === 'hooks' ? CALL_OF_HOOKS : CALL_OF_SINK);
+  let play: Play | undefined;
+  let dataDir = '';
+
+  function outcomeOf(judged: ConformanceResult): ScheduleRun {
+    const result = run.described(judged);
+    /** Such as one in which the target makes up months of retries. fast-check fails if it has to skip too many. */
+    fc.pre(play?.result.verdict.verdict !== 'not applicable');
+    const failure = failureMessage(result, { verbose: options.verbose, withCode: false });
+    if (failure !== '' || play === undefined) throw new Error(failure);
+    const applied = play.schedule.steps;
+    const isApplied = ({ at, fault }: Injection<string>): boolean =>
+      applied.some((each) => each.at === at && each.fault === fault);
+    return { applied, unapplied: schedule.steps.filter((step) => !isApplied(step)), notSeen: result.unseen };
+  }
+
+  try {
+    const judged = await run.judge(async (asked) => {
+      const result = await runSuite(run.role, {
+        ...asked,
+        dataDir: (...given) => {
+          dataDir = asked.dataDir(...given);
+          return dataDir;
+        },
+        onDrawnSchedule: (played) => {
+          play = played;
+        },
+      });
+      await afterwards?.({ ...outcomeOf(result), dataDir });
+      return result;
+    });
+    return outcomeOf(judged);
+  } finally {
+    run.record?.close();
+  }
+}
+
+/** A fault need not find its call, so a misspelt call would pass in silence. */
+function refuseUnknownCalls(steps: readonly Injection<string>[], form: RegExp): void {
+  const problems = steps.flatMap(({ at }, index) =>
+    form.test(at)
+      ? []
+      : [{ pointer: `/steps/${index}/at`, reason: `"${at}" is no call`, remedy: `A call has the form ${form}.` }],
+  );
+  if (problems.length > 0) throw new InputError('schedule', problems);
+}
