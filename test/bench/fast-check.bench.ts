@@ -40,6 +40,8 @@ async function checked(target: string | CreateHooks) {
 const counts = { faulty: 0, caught: 0, caughtOnlyBySearch: 0, right: 0, blamed: 0 };
 const programs = (role === 'sink' ? sinks : hooks).filter((_, index) => index % Number(step) === 0);
 for (const { name, isRight, target } of programs) {
+  /** Schedules need the virtual clock. */
+  if (name === 'reference+keepsItsOwnTime') continue;
   const { failed, numRuns, errorInstance } = await checked(target);
   counts[isRight ? 'right' : 'faulty']++;
   if (failed) {

@@ -24,6 +24,12 @@ function waitForTheDeadline({ decisions, journal, clock }: Sink, retryAt: (entry
   });
 }
 
+function releaseAfterEveryError(sink: Sink): void {
+  onCall(sink, 'world.reserve', (send, params) =>
+    send(params).catch(() => Promise.reject(notNow('LOST', 'lost', false))),
+  );
+}
+
 export const VARIANTS = {
   writesAbortWhenToldAndEmpty: variant('Writes ABORT at an abort message if the log is empty.', (sink) =>
     whenHeard(sink, 'ABORT', 'EMPTY', async (entry) => sink.decisions.obey(entry, await sink.log.writeAbort(entry))),
@@ -91,17 +97,17 @@ export const VARIANTS = {
       return false;
     }),
   ),
-  namesReservationsByChild: variant('Has one reservation name for each child.', ({ reservations, journal }) =>
-    wrap(reservations, 'newId', (_, { compositeId, childId }) => {
-      const name = childKey({ compositeId, childId });
-      journal.owed.delete(name);
-      return name;
-    }),
-  ),
-  takesRefusedReservesForLost: variant('Releases even after a reservation has definitely failed.', (sink) =>
-    onCall(sink, 'world.reserve', (send, params) =>
-      send(params).catch(() => Promise.reject(notNow('LOST', 'lost', false))),
-    ),
+  namesReservationsByChild: variant('Has one reservation name for each child.', (sink) => {
+    wrap(sink.reservations, 'newId', (_, child) => {
+      sink.journal.owed.delete(childKey(child));
+      return childKey(child);
+    });
+    /** An attempt that definitely fails may still leave the reservation of an earlier one. */
+    releaseAfterEveryError(sink);
+  }),
+  takesRefusedReservesForLost: variant(
+    'Releases even after a reservation has definitely failed.',
+    releaseAfterEveryError,
   ),
   keepsItsOwnLedger: variant('Reserves in its own journal, not at the provider.', (sink) => {
     claim(sink, { reservesAt: 'sink' });

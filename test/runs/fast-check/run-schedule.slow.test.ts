@@ -27,10 +27,12 @@ function cards({ marksRelease }: { marksRelease: boolean }, books = new Map<stri
   });
 }
 
+const ON_VIRTUAL_CLOCK = RIGHT_SINKS.filter((name) => name !== 'keepsItsOwnTime');
 const numRuns = sizeOf({ sample: 20, whole: 200 });
 
-test.each(['', ...fullRows(RIGHT_SINKS).map((name) => `+${name}`)])('the right sink reference%s passes', (variant) =>
-  fc.assert(ofSink(`builtin:reference${variant}`), { numRuns }),
+test.each(['', ...fullRows(ON_VIRTUAL_CLOCK).map((name) => `+${name}`)])(
+  'the right sink reference%s passes',
+  (variant) => fc.assert(ofSink(`builtin:reference${variant}`), { numRuns }),
 );
 
 test.each([['cards', cards({ marksRelease: true })] as const, ...fullRows(Object.entries(RIGHT_HOOKS))])(
