@@ -1,5 +1,6 @@
 /** One run of a model in words: its steps, and its first violation. */
 import type { Observation } from '../../model/observation.ts';
+import { traceWords } from '../../properties/event-words.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import { sentence } from '../../properties/sentences.ts';
 import type { Run } from '../../sims/run/run.ts';
@@ -26,6 +27,7 @@ export function stepsOf(
 ): readonly string[] {
   const cut = trace.slice(0, end + 1);
   const steps = new Set([...registrySteps(cut), ...violations.map(({ at }) => at)]);
+  const words = traceWords(cut);
   const isShared = system.sideBySide(scenario) > 1;
   const shown = cut.filter(
     ({ seq, type, role }) => steps.has(seq) || ALWAYS_SHOWN.has(type) || (type === 'stepped' && role === 'engine'),
@@ -34,7 +36,7 @@ export function stepsOf(
   const repeats = new Map<string, { readonly at: number; readonly times: number }>();
   for (const each of shown) {
     const violated = violations.filter(({ at }) => at === each.seq).map(({ property }) => property);
-    const text = `${sentence(each, isShared)}${violated.length === 0 ? '' : `  <- violates ${violated.join(', ')}`}`;
+    const text = `${sentence(each, isShared, words[each.seq])}${violated.length === 0 ? '' : `  <- violates ${violated.join(', ')}`}`;
     const { at, times } = repeats.get(text) ?? { at: each.at, times: 0 };
     repeats.set(text, { at, times: times + 1 });
   }

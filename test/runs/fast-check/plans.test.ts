@@ -1,4 +1,5 @@
 /** A plan does what it says, and one that cannot be understood is refused. */
+import { readFileSync } from 'node:fs';
 import { type CompositePlan, compositeModel, taskModel } from 'composite-finality/fast-check';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -87,4 +88,19 @@ test('an unknown option, property or kind of document is refused', () => {
   expect(() => compositeModel(INVOICE, { faults: 'none' } as never)).toThrow('no option "faults"');
   expect(() => invoice.run([]).assertHolds('T9' as never)).toThrow('has no property T9');
   expect(() => taskModel(INVOICE)).toThrow('is a composite, not a delegated task');
+});
+
+test('the README shows the counterexample that its property gets', () => {
+  const section = readFileSync('README.md', 'utf8')
+    .split('\n## ')
+    .find((each) => each.startsWith('A claim as a property'));
+  const [, seed, shown = ''] = /seed: (\d+).*```text\n(.*?)\n```/s.exec(String(section)) ?? [];
+  const { plans, run } = compositeModel(INVOICE, { draft: 'reference+M-17' });
+  const result = fc.check(
+    fc.property(plans, (plan) => run(plan).assertHolds('T1')),
+    { seed: Number(seed) },
+  );
+  expect(shown).toContain('Counterexample');
+  for (const part of shown.split('\n…\n'))
+    expect(`${fc.defaultReportMessage(result)}${result.errorInstance}`).toContain(part);
 });
