@@ -99,9 +99,9 @@ runs:
         done
         runs=("${failed[@]}" "${others[@]}")
         if [ "$code" -ne 0 ] && [ "${#failed[@]}" -gt 0 ]; then gate_is=last; else gate_is=first; summarize_gate; fi
+        finality report "${runs[@]}" --format markdown >> "$GITHUB_STEP_SUMMARY"
         shown=""
         for run in "${runs[@]}"; do
-          finality report "$run" --format markdown >> "$GITHUB_STEP_SUMMARY"
           page="${run%.events.ndjson}.html"
           finality report "$run" --format html --output "$page"
           found=$(finality report "$run" --format annotations)

@@ -99,6 +99,8 @@ test('the action is red for a new bug, and its summary begins with an explanatio
   const { code, out, summary } = action();
   expect(code, out).toBe(1);
   expect(out).not.toContain('a line of run failed');
-  expect(summary).toMatch(/^### .*violated.*\n\n#### the hook /);
-  expect(summary).toContain('#### the hook release is done, and a late reserve leaves a hold');
+  expect(summary).toMatch(/^(###? .*violated.*\n\n)+#### the hook /);
+  const harm = /the hook release is done, and a late reserve leaves a hold/g;
+  expect(summary.match(harm)).toHaveLength(1);
+  expect(shell('finality report .finality/runs --format sarif').out.match(harm)).toHaveLength(1);
 });

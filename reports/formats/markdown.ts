@@ -10,6 +10,7 @@ import type { RunEnvelope, RunRecord } from '../run/record.ts';
 import { conclusionText } from '../text/conclusion.ts';
 import { judgedChecks, openChecks } from './judged-checks.ts';
 import { sequenceDiagram } from './sequence-diagram.ts';
+import { newCauses } from './told-before.ts';
 
 const OPEN = 50;
 const FACTS = 50;
@@ -21,14 +22,14 @@ const MAX_BYTES = 1_200;
 /** The most that escaping and UTF-8 make of one character. */
 const BYTES_PER_CHARACTER = 6;
 
-/** Ends with a line break. */
-export function markdown(run: RunRecord, envelope: RunEnvelope | null): string {
+/** Ends with a line break. `earlier`: the runs before it in the same summary. */
+export function markdown(run: RunRecord, envelope: RunEnvelope | null, earlier: readonly RunRecord[] = []): string {
   const checks = judgedChecks(run);
   const repeated = repeatedFailures(run.header.kind === 'conformance' ? checks : []);
   const open = openChecks(checks).filter((check) => !repeated.has(check));
   const lines = [
     `### composite-finality ${run.header.kind}: ${conclusionText(checks)}`,
-    ...causesOf(checks)
+    ...newCauses(causesOf(checks), run, earlier)
       .slice(0, COUNTEREXAMPLES)
       .flatMap((cause) => ['', ...section(cause)]),
     ...(open.length === 0 ? [] : ['', ...openTable(open)]),

@@ -11,6 +11,7 @@ import type { RunRecord } from '../run/record.ts';
 import { elided } from '../text/layout.ts';
 import { fingerprint } from './fingerprint.ts';
 import { judgedChecks } from './judged-checks.ts';
+import { newCauses } from './told-before.ts';
 
 const SCHEMA = 'https://json.schemastore.org/sarif-2.1.0.json';
 /** GitHub shows this many, and refuses a file with more than 25,000. */
@@ -38,15 +39,15 @@ export const sarif = (run: RunRecord, clauseText: ClauseText): string => sarifOf
 /** Ends with a line break. */
 export function sarifOfRuns(records: readonly RunRecord[], clauseText: ClauseText): string {
   const ids = new Set<string>();
-  const runs = records.map((record) => sarifRun(record, clauseText, ids));
+  const runs = records.map((record, index) => sarifRun(record, records.slice(0, index), clauseText, ids));
   return `${JSON.stringify({ $schema: SCHEMA, version: '2.1.0', runs }, null, 2)}\n`;
 }
 
 /** `ids`: those of the earlier runs in the file. GitHub refuses a file in which two runs have the same. */
-function sarifRun(run: RunRecord, clauseText: ClauseText, ids: Set<string>): object {
+function sarifRun(run: RunRecord, earlier: readonly RunRecord[], clauseText: ClauseText, ids: Set<string>): object {
   const { kind, release, artifact } = run.header;
   const checks = judgedChecks(run);
-  const all = kind === 'conformance' ? oneForEachBug(findingsOf(checks), checks) : findingsOf(checks);
+  const all = kind === 'conformance' ? oneForEachBug(run, earlier) : findingsOf(checks);
   const findings = all.slice(0, MOST_FINDINGS);
   /** One entry per rule, made from its first finding. */
   const rules = new Map<string, { readonly index: number; readonly finding: Finding }>();
@@ -105,9 +106,11 @@ function findingsOf(checks: readonly Check[]): readonly Finding[] {
  * One bug breaks many cases and clauses. It keeps the finding of its first rule, so that its fingerprint does not depend on the case
  * that shows it best, and gets the explanation of that case.
  */
-function oneForEachBug(findings: readonly Finding[], checks: readonly Check[]): readonly Finding[] {
+function oneForEachBug(run: RunRecord, earlier: readonly RunRecord[]): readonly Finding[] {
+  const checks = judgedChecks(run);
+  const findings = findingsOf(checks);
   const causes = causesOf(checks);
-  const bugs = causes.map(({ example: { check, evidence, explanation } }): Finding => {
+  const bugs = newCauses(causes, run, earlier).map(({ example: { check, evidence, explanation } }): Finding => {
     const isOfRule = (rule: string) => (each: Finding) =>
       each.check.suite === 'clauses' && each.check.required && each.rule === rule;
     const [ofClause] = explanation.rules.flatMap((rule) => findings.filter(isOfRule(rule)));

@@ -8,11 +8,14 @@ import { ctrfOfRuns } from './ctrf.ts';
 import { formatted, type Means, type RunFormat } from './index.ts';
 import { judgedChecks } from './judged-checks.ts';
 import { junitOfRuns } from './junit.ts';
+import { markdown } from './markdown.ts';
 import { sarifOfRuns } from './sarif.ts';
 
 export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], means: Means): string {
   const records = runs.map(({ record }) => record);
   const each = () => runs.map(({ record, envelope }) => formatted(format, record, envelope, means).trimEnd());
+  const summaryOfRun = ({ record, envelope }: TimedRun, index: number) =>
+    markdown(record, envelope, records.slice(0, index)).trimEnd();
   switch (format) {
     case 'junit':
       return junitOfRuns(runs);
@@ -29,7 +32,7 @@ export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], 
     case 'text':
       return [...each(), means.paint.bold(summary(records))].join('\n\n');
     case 'markdown':
-      return `${[`## composite-finality ${summary(records)}`, ...each()].join('\n\n')}\n`;
+      return `${[`## composite-finality ${summary(records)}`, ...runs.map(summaryOfRun)].join('\n\n')}\n`;
     case 'implementation-status':
       return `${each().join('\n\n')}\n`;
   }

@@ -44,7 +44,7 @@ fullTest('a torn write is found at a sync, and its schedule replays, but shows n
 fullTest('a policy that was written from a run with the flag refuses a run without it', () => {
   const { run } = user();
   const words = ['test', 'sink', ledger(RIGHT), ...RESTARTS];
-  expect(run(...words, '--power-loss')).toEqual(said(0, /Not seen of a power cut \([1-9]\d* w(as|ere) made/));
+  expect(run(...words, '--power-loss')).toEqual(said(0, /Not tested of a power cut \([1-9]\d* w(as|ere) made/));
   expect(run('gate', 'latest', '--write-policy', 'policy.json').code).toBe(0);
   expect(run('gate', 'latest', '--policy', 'policy.json').code).toBe(0);
   expect(run(...words).code).toBe(0);

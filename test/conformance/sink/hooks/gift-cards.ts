@@ -33,4 +33,5 @@ export const refusesARepeat: Change = (books) => ({
   post: (fields: HookFields) => (books.get(fields.key) === 'posted' ? 'refused' : cardsOn(books).post(fields)),
 });
 
+/** @public A test names this file as a module. */
 export const createHooks: CreateHooks = cards();

@@ -1,0 +1,15 @@
+/** Several runs may test the same files, as a function and as a module. A report of them all names each of their bugs once. */
+import { type Cause, causesOf, isSameCause } from '../explanation/causes.ts';
+import type { RunRecord } from '../run/record.ts';
+
+const filesOf = ({ header }: RunRecord): string =>
+  JSON.stringify([header.folder, header.files.map(({ path }) => path).sort()]);
+
+/** The causes of a run that none of the earlier runs has. */
+export function newCauses(causes: readonly Cause[], run: RunRecord, earlier: readonly RunRecord[]): readonly Cause[] {
+  if (run.header.kind !== 'conformance' || run.header.files.length === 0) return causes;
+  const told = earlier.filter((each) => filesOf(each) === filesOf(run)).flatMap(({ checks }) => causesOf(checks));
+  const isTold = ({ example }: Cause): boolean =>
+    told.some((each) => each.example.check.subject === example.check.subject && isSameCause(each.example, example));
+  return causes.filter((cause) => !isTold(cause));
+}
