@@ -114,6 +114,6 @@ describe('doctor', () => {
     written('hooks.cjs', server);
     const { code, out } = finality(['doctor', 'hooks:node hooks.cjs hooks.jsonc']);
     expect([code, out.match(/^ *ok .*unknown.*/m)]).toEqual([3, null]);
-    expect(out).toMatch(/BAD .*answers unknown \(HTTP 400: no amount\)/);
+    expect(out).toMatch(/BAD .*returned "unknown" \(HTTP 400: no amount\)/);
   });
 });

@@ -34,6 +34,10 @@ const OWN: Readonly<Record<string, readonly [wrong: string, create: CreateTarget
     'Refuses every prepare.',
     answering((method) => (method === 'sink.prepare' ? { decision: 'REJECTED', reasonCode: 'EF-040' } : undefined)),
   ],
+  lacksATable: [
+    'Throws when its clock advances.',
+    answering((method) => (method === 'clock.advance' ? Promise.reject(new Error('no such table')) : undefined)),
+  ],
   keepsTheFirstAct: [
     'Ignores every sink.stage but the first.',
     (host) => {

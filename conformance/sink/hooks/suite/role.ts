@@ -170,10 +170,10 @@ export const HOOKS = defineRole({
     profile: sight === null ? null : canReserve ? 'strict' : 'mitigation',
     limitations: [
       ...(sight === null ? [] : [UNSEEN[sight]]),
+      'the hooks without the sink kit or the sidecar, which runs the protocol for them',
       ...(judged.includes('hooks-balance') ? [] : ['balances that the hooks keep']),
       ...[...unseen].sort(),
       ...(judged.includes('hooks-reverse') ? [] : ['compensations by the hook reverse']),
-      'the hooks without the sink kit or the sidecar, which runs the protocol for them',
       WITHOUT_POWER_LOSS,
     ],
   }),
