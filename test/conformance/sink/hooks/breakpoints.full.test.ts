@@ -86,9 +86,9 @@ describe('kills come at moments of time, and the report says why,', () => {
     expect(unseenIn(run)).toContain(`${TIMED}, since lookup gave no clear answer under the supervisor`);
   });
 
-  test('if the hooks are a module', async () => {
+  test('if the hooks are a function', async () => {
     const run = await testDesign((setting) => new OwnBooks(setting), KILLS);
     expect(run.exitCode, run.text).toBe(0);
-    expect(unseenIn(run)).toContain(`${TIMED}, since the hooks are no command`);
+    expect(unseenIn(run)).toContain(`${TIMED}, since the harness does not start the hooks as a command`);
   });
 });
