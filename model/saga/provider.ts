@@ -15,6 +15,8 @@ export const CALL_FATES = [
   'ends a task without effect',
   'lands in part',
 ] as const;
+/** A composite splits, and its coordinator compensates the part that has posted without being asked (CEF-CMP-05). */
+export const SELF_COMPENSATION = 'lands in part and compensates';
 export const INVERSE_FATES = ['lands', 'lands later', 'is refused'] as const;
 /** What else becomes of a call at a provider that has faults. An error is 500, 502 or 504. */
 export const FAULTY_CALL_FATES = [
@@ -32,6 +34,7 @@ const ALL_INVERSE_FATES = [...INVERSE_FATES, FAULTY_INVERSE_FATE] as const;
 
 export type ProviderEvent =
   | { readonly type: 'CALL'; readonly key: SagaKey; readonly fate: (typeof ALL_CALL_FATES)[number] }
+  | { readonly type: 'CALL'; readonly key: SagaKey; readonly fate: typeof SELF_COMPENSATION; readonly lacks: Lack }
   | { readonly type: 'CALL_REJECTED' | 'REVERSE_REJECTED'; readonly outcome: (typeof REJECTIONS)[number] }
   | {
       readonly type: 'REVERSE';
@@ -71,6 +74,11 @@ const PROVIDER_ALPHABET: readonly ProviderEvent[] = [
   { type: 'FINISHES' },
   ...(['CALL_REJECTED', 'REVERSE_REJECTED'] as const).flatMap((type) =>
     REJECTIONS.map((outcome): ProviderEvent => ({ type, outcome })),
+  ),
+  ...SAGA_KEYS.flatMap((key) =>
+    LACKS.filter((each) => lacks(each, 'contained')).map(
+      (each): ProviderEvent => ({ type: 'CALL', key, fate: SELF_COMPENSATION, lacks: each }),
+    ),
   ),
 ];
 
@@ -117,7 +125,11 @@ export function providerMachine(rules: SagaRules): RoleMachine {
       ...OUTPUT_ACTIONS,
       'note the answer': assign({
         answer: ({ event }) =>
-          isFated('ends a task')({ event }) ? 'completed' : isFated('lands in part')({ event }) ? 'in part' : 'ok',
+          isFated('ends a task')({ event })
+            ? 'completed'
+            : isFated('lands in part', SELF_COMPENSATION)({ event })
+              ? 'in part'
+              : 'ok',
       }),
       'store an error': assign({ answer: 'stored error' }),
       reject: enqueueActions(({ event, enqueue }) => {
@@ -128,7 +140,7 @@ export function providerMachine(rules: SagaRules): RoleMachine {
         enqueue(observe({ type: 'step.committed', ...(context.answer === 'in part' && { isPart: true }) }));
       }),
       'note what is lacking': assign({
-        lacks: ({ context, event }) => (event.type === 'REVERSE' ? event.lacks : context.lacks),
+        lacks: ({ context, event }) => ('lacks' in event ? event.lacks : context.lacks),
       }),
       'prove it': enqueueActions(({ context, event, enqueue }) => {
         if (event.type !== 'PROVES') return;
@@ -152,6 +164,7 @@ export function providerMachine(rules: SagaRules): RoleMachine {
     },
     guards: {
       'it lands': isFated('lands', 'ends a task', 'lands in part'),
+      'it compensates by itself': isFated(SELF_COMPENSATION),
       'it lands later': isFated('lands later'),
       'it lands slowly': isFated('lands slowly'),
       'it fails after the effect': isFated('fails after the effect'),
@@ -197,6 +210,7 @@ export function providerMachine(rules: SagaRules): RoleMachine {
               target: 'error_stored',
               actions: ['store an error', 'answer the call'],
             },
+            { guard: 'it compensates by itself', target: 'reversing', actions: ['note what is lacking', ...commits] },
             { target: 'refused', actions: [send({ type: 'ANSWER', outcome: 'failed' })] },
           ],
           REVERSE: reversesNothing,
@@ -262,7 +276,7 @@ export function providerMachine(rules: SagaRules): RoleMachine {
       reversed_once_of_two: {
         on: { CALL: { actions: ['answer the call'] }, REVERSE: { actions: [accepts] }, STATUS: says('committed') },
       },
-      /** The inverse was accepted, and the effect still stands (SAGA-66). */
+      /** The inverse was accepted or a composite compensates by itself, and the effect still stands (SAGA-66). */
       reversing: {
         on: {
           'REVERSAL.lands': { target: 'reversed', actions: [observe({ type: 'inverse.committed' })] },

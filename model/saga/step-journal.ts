@@ -152,7 +152,8 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
         is('unclear')(heard) && rules.negativeStatus === 'plain',
       'it is still unclear': (heard: Heard) => is('unclear')(heard) && rules.negativeStatus === 'fenced',
       'only a part has an effect': hasOutcome('in part'),
-      'only a part is committed': is('in part'),
+      /** Before its inverse is called, a step is reversed only if it is a composite that has split and compensated by itself. */
+      'only a part is committed': is('in part', 'reversed'),
       'a part counts as none': () => rules.effectInPart === 'counts as none',
       'a part counts as the whole': () => rules.effectInPart === 'counts as the whole',
       /** AMB-X02: what is read, and what others have to show, are separate facts, and all that apply are needed. */
@@ -286,7 +287,7 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
         tags: ['failed', 'stands'],
         on: { 'REVERSE.*': { target: 'inverse.intended', actions: ['ask for permission'] } },
       },
-      /** The step has failed, and yet some of its sinks have an effect. Its composite is in the state UNKNOWN. */
+      /** The step has failed, and yet some of its sinks have an effect. Its composite may compensate that by itself. */
       in_part: {
         initial: 'found',
         states: {

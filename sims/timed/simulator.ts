@@ -83,7 +83,7 @@ export class TimedSimulator implements Simulation {
       ...names.children.map((name, place): Party => ({ part: 'child', place, name })),
       ...(assembly.operator === undefined ? [] : [{ part: 'operator', place: -1, name: names.operator } as const]),
     ];
-    this.sites = this.parties.flatMap(({ name }) => [name, `to ${name}`]);
+    this.sites = [...this.parties.flatMap(({ name }) => [name, `to ${name}`]), 'further fates'];
     this.states = new Int32Array(this.parties.length);
     this.facts = new Facts(
       assembly.facts,
@@ -235,11 +235,19 @@ export class TimedSimulator implements Simulation {
     const message = this.messages[what] as Message;
     const heard =
       kind === TO_LEG ? assembly.heardByLeg(message) : assembly.heardByChild(message, this.kinds[place] as Kind, false);
-    const isUnusual = heard.length > 1 && this.strikes(party * 2 + 1, 'fate');
-    const event = heard[isUnusual ? 1 + this.choices.pick(party * 2 + 1, heard.length - 1) : 0];
+    const event = this.fateAmong(heard, party * 2 + 1);
     if (event === undefined) return;
     this.narrator?.stimulus(this.now, `${message.type} reaches ${name}`);
     this.step(party, this.tableOf(part).event(event));
+  }
+
+  /** The first is the usual one. */
+  private fateAmong<Event extends object>(all: readonly Event[], site: number): Event | undefined {
+    if (all.length < 2 || !this.strikes(site, 'fate')) return all[0];
+    const apart = all.filter(this.timed.isDrawnApart);
+    const others = all.slice(1).filter((each) => !apart.includes(each));
+    const place = apart.length === 0 ? 0 : this.choices.pick(this.sites.length - 1, all.length - 1);
+    return apart[place - others.length] ?? others[this.choices.pick(site, others.length)];
   }
 
   private fire(slot: number, start: number): void {

@@ -20,6 +20,8 @@ export interface Timed {
   readonly durations: ReadonlyMap<string, number>;
   /** The budgets of the mishaps that count as struck even if the party ignores them. */
   readonly ignorable: readonly string[];
+  /** The fates that are drawn at a site of their own, since saved tapes count on the number of the others. */
+  readonly isDrawnApart: (event: object) => boolean;
 }
 
 export type Part = 'head' | 'leg' | 'child' | 'operator';

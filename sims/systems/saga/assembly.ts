@@ -17,6 +17,7 @@ import {
   INVERSE_FATES,
   type ProviderEvent,
   REJECTIONS,
+  SELF_COMPENSATION,
 } from '../../../model/saga/provider.ts';
 import type { StepEvent } from '../../../model/saga/step-events.ts';
 import { type Assembly, type Count, type Fact, withoutLog } from '../../model-checker/assembly.ts';
@@ -66,6 +67,7 @@ export function sagaAssembly(
     heardByChild: (message, kind) => [
       ...heardByProvider(message, planned(kind)),
       ...(bounds.errors > 0 ? faultsOf(message, planned(kind)) : []),
+      ...selfCompensationOf(message, planned(kind)),
     ],
     heardByLeg: (message) => [message, ...(bounds.bounces > 0 ? bouncesOf(message) : [])],
     called: { leg: 'orchestrator' },
@@ -129,6 +131,12 @@ function faultsOf(message: Message, step: PlannedStep | undefined): readonly Pro
   const rejections = REJECTIONS.map((outcome): ProviderEvent => ({ type: `${said.type}_REJECTED`, outcome }));
   if (said.type === 'CALL') return [...rejections, ...FAULTY_CALL_FATES.map((fate) => ({ ...said, fate }))];
   return [...rejections, { ...said, fate: FAULTY_INVERSE_FATE, lacks: lackOf(step?.closures ?? []) }];
+}
+
+function selfCompensationOf(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
+  const said = message as unknown as SagaMessage;
+  if (said.type !== 'CALL' || step?.closures.includes('contained') !== true) return [];
+  return [{ ...said, fate: SELF_COMPENSATION, lacks: lackOf(step.closures) }];
 }
 
 function bouncesOf(message: Message): readonly StepEvent[] {

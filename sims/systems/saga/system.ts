@@ -7,6 +7,7 @@ import { SAGA_FAMILY, type SagaDraft } from '../../../model/saga/draft.ts';
 import { CLOSURES } from '../../../model/saga/observations.ts';
 import { MOST_STEPS, type PlannedStep, type SagaPlan } from '../../../model/saga/plan.ts';
 import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
+import { SELF_COMPENSATION } from '../../../model/saga/provider.ts';
 import type { Property } from '../../../properties/property.ts';
 import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import type { SystemKind } from '../../run/kind.ts';
@@ -64,6 +65,8 @@ const without = ({ steps, invariants, ...rest }: SagaPlan, { step }: PlannedStep
   invariants: invariants.filter((each) => ![...each.stands, ...each.without].includes(step)),
 });
 
+const isDrawnApart = (event: object): boolean => 'fate' in event && event.fate === SELF_COMPENSATION;
+
 interface Made extends Pick<Timed, 'assembly' | 'tables'> {
   readonly compiled: CompiledSaga;
   /** The same machines, with errors and bounces among the fates. */
@@ -95,7 +98,18 @@ export class SagaSystem
     const end = compiled.ended();
     const durations = new Map(Object.entries(this.draft.written?.durations ?? {}));
     return new TimedSimulator(
-      { assembly, tables, judge, letters, end, names, after: SAGA_TIMES, durations, ignorable: IGNORABLE },
+      {
+        assembly,
+        tables,
+        judge,
+        letters,
+        end,
+        names,
+        after: SAGA_TIMES,
+        durations,
+        ignorable: IGNORABLE,
+        isDrawnApart,
+      },
       scenario,
     );
   }
