@@ -183,7 +183,8 @@ export function replayCommand(id: string, tested: Tested): string {
 export function testCommand({ role, target, options, party }: Tested): string {
   const command = party?.lines === undefined ? `finality test ${role}` : 'finality check';
   const model = withOptions({ system: party?.system, as: party?.role }).options;
-  return commandWith(commandWith(`${command} ${quoted(target)}`, model), options);
+  const targets = (party?.logs ?? [target]).map(quoted).join(' ');
+  return commandWith(commandWith(`${command} ${targets}`, model), options);
 }
 
 /**

@@ -29,6 +29,8 @@ export class Counters {
   /** How often each letter was observed. */
   letters = new Float64Array(512);
   restartsOnCommit = 0;
+  /** The runs that `within` has cut, and by property those whose last state has violated it. */
+  readonly outside = { runs: 0, violations: new Map<string, number>() };
   /** How often each fault struck, by its place in `System.faults`. */
   readonly struck: number[] = [];
   private readonly sums: Readonly<Record<'exercised' | 'unjudged', Float64Array>>;

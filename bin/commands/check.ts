@@ -1,6 +1,8 @@
 /** `finality check TRACE`: a recorded log, judged by every property, composite by composite. */
+
 import { Command, Option } from 'commander';
 import { SWITCHES } from '../../model/composite/switches.ts';
+import { usageError } from '../../runs/input-error.ts';
 import { type CheckOptions, check } from '../../runs/library/check.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { type Reporting, setOption, withReporting } from '../options/shared-options.ts';
@@ -9,6 +11,7 @@ import { asCommand, show } from '../output/conclude.ts';
 export function checkCommand(): Command {
   const command = new Command('check')
     .argument('<trace>', 'trace file (*.trace.ndjson), or - for standard input')
+    .argument('[logs...]', 'with --system: the logs of further parties')
     .addOption(
       new Option(
         '--trust <value>',
@@ -20,7 +23,11 @@ export function checkCommand(): Command {
       text.split(',').map((each) => each.trim()),
     )
     .option('--rogue-coordinator', 'do not require what only an honest coordinator keeps')
-    .option('--system <file>', 'the file is the log of a party of this system: compare each line with its machine')
+    .option(
+      '--system <file>',
+      'the files are logs of the parties of this system: judge them by its machines, observers and properties',
+    )
+    .option('--complete', 'with --system: the run is over, and each log has all that its party has done')
     .addOption(setOption());
   return withReporting(command)
     .addHelpText(
@@ -35,7 +42,8 @@ property that was not exercised counts only if --require names it. With --trust 
 not count.
 
 With --system, the lines are the events of a party and its responses (docs/party-contract.md). The first line that differs
-from the party's machine is a violation, and a gap in the log is not judged.
+from the party's machine is a violation, and a gap in the log is not judged. The logs of one run are then ordered by their
+messages, and judged by the observers and the "always" properties.
 
 Exit codes: 0 everything that counts passed; 1 violated; 2 inconclusive: nothing was exercised, something could not be
 judged (the report says which line would allow it), a name is unknown, or a property named by --require was not exercised;
@@ -48,13 +56,22 @@ Examples:
   finality check run.trace.ndjson --require T1,RCPT --json
   finality sim examples/invoice-strict.composite.json --trace 7 | finality check -`,
     )
-    .action(async (trace: string, options: CheckOptions & Reporting & { readonly system?: string }) => {
-      const all = { ...options, ...asCommand(), name: 'standard input' };
-      const input = trace === '-' ? process.stdin : trace;
-      if (options.system === undefined) refuseIdle(options, 'a trace', (name) => name === 'set');
-      if (options.system === undefined) return void show(await check(input, all), options);
-      refuseIdle(options, 'the log of a party', (name) => /^(trust|draft|require|rogueCoordinator)$/.test(name));
-      const { checkPartyLog } = await import('../../runs/library/party-log.ts');
-      show(await checkPartyLog(input, { ...all, system: options.system }), options);
-    });
+    .action(
+      async (
+        trace: string,
+        more: readonly string[],
+        options: CheckOptions & Reporting & { readonly system?: string },
+      ) => {
+        const all = { ...options, ...asCommand(), name: 'standard input' };
+        const inputOf = (name: string) => (name === '-' ? process.stdin : name);
+        if (options.system === undefined && more.length > 0)
+          throw usageError('too many arguments: check takes one trace, or several logs with --system');
+        if (options.system === undefined)
+          refuseIdle(options, 'a trace', (name) => name === 'set' || name === 'complete');
+        if (options.system === undefined) return void show(await check(inputOf(trace), all), options);
+        refuseIdle(options, 'the log of a party', (name) => /^(trust|draft|require|rogueCoordinator)$/.test(name));
+        const { checkPartyLog } = await import('../../runs/library/party-log.ts');
+        show(await checkPartyLog({ logs: [trace, ...more].map(inputOf) }, { ...all, system: options.system }), options);
+      },
+    );
 }

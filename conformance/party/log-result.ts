@@ -3,19 +3,28 @@
 import { scheduleId } from '../../harness/search/saved.ts';
 import type { CaseResult, ConformanceResult } from '../../properties/results/result.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
-import type { LogCheck, LogFailure } from '../../sims/party/log-check.ts';
+import { placeText } from '../../sims/party/joint/histories.ts';
+import { jointVerdicts } from '../../sims/party/joint/verdicts.ts';
+import type { LogCheck, LogFailure, LoggedStep } from '../../sims/party/log-check.ts';
 import { hiddenFieldsNote, unknownFieldWarnings, verdictOnFields } from './fields.ts';
+import { jointCases } from './joint-cases.ts';
 import { caseWith, failedCase, resultWith, skippedAfter } from './result.ts';
 import { differenceText } from './trial.ts';
 
 export interface CheckedLog {
   readonly name: string;
+  /** The name of each, if there are several. */
+  readonly logs?: readonly string[] | undefined;
+  readonly isComplete: boolean;
   readonly system: string;
   /** By field of a role: a property that reads it. */
   readFields(role: string): ReadonlyMap<string, string>;
 }
 
-export function resultOfLog(check: LogCheck, { name, system, readFields }: CheckedLog): ConformanceResult {
+export function resultOfLog(
+  check: LogCheck,
+  { name, logs, isComplete, system, readFields }: CheckedLog,
+): ConformanceResult {
   const { failure, hidden, lines, judged, parties } = check;
   const fieldsVerdict = (): CheckVerdict =>
     [...hidden]
@@ -25,14 +34,28 @@ export function resultOfLog(check: LogCheck, { name, system, readFields }: Check
     failure === undefined
       ? [caseWith('log', linesVerdict(check)), caseWith('state-reported', fieldsVerdict())]
       : [failedLine(failure), skippedAfter('state-reported', 'log')];
-  return resultWith({
+  const joint = jointOf(check, isComplete);
+  const result = resultWith({
     target: name,
     sink: { name, version: '' },
     cases,
-    oddities: unknownFieldWarnings(check.unknown),
-    unseen: [...hidden.values()].flatMap(hiddenFieldsNote).concat(freshStartsNote(check)),
-    party: { system, parties: [...parties], tests: 0, events: judged, lines },
+    oddities: [...unknownFieldWarnings(check.unknown), ...joint.oddities],
+    unseen: [...joint.unseen, ...[...hidden.values()].flatMap(hiddenFieldsNote), ...freshStartsNote(check)],
+    party: { system, parties: [...parties], tests: 0, events: judged, lines, ...(logs && { logs }) },
   });
+  return { ...result, cases: [...cases, ...joint.cases], ...(isComplete && { options: '--complete' }) };
+}
+
+function jointOf({ system, histories, failure, gap }: LogCheck, isComplete: boolean): ReturnType<typeof jointCases> {
+  /** A line that cannot be read may be the last one of any party. */
+  if (failure === undefined)
+    return jointCases(jointVerdicts(system, histories, isComplete && gap === undefined), isComplete);
+  const names = Object.keys({ ...system.properties, ...system.observers }).join(', ');
+  return {
+    cases: [],
+    oddities: [],
+    unseen: [`${names}: not judged, since ${failure.party} does not follow its machine`],
+  };
 }
 
 const freshStartsNote = ({ freshStarts }: LogCheck): readonly string[] =>
@@ -49,15 +72,15 @@ function linesVerdict({ gap, judged, records }: LogCheck): CheckVerdict {
 }
 
 function failedLine({ party, steps }: LogFailure): CaseResult {
-  const { line, differences = [] } = steps.at(-1) ?? {};
-  const failed = differences.map(({ rule, model, program }) => ({
+  const last = steps.at(-1) as LoggedStep;
+  const failed = last.differences.map(({ rule, model, program }) => ({
     clause: rule,
-    saw: `line ${line}: ${differenceText(model, program)}`,
+    saw: `${placeText(last)}: ${differenceText(model, program)}`,
   }));
   return failedCase('log', {
     id: scheduleId('party', failed),
     party,
-    steps: steps.map((step) => ({ ...step, happened: `${step.happened} (line ${step.line})` })),
+    steps: steps.map((step) => ({ ...step, happened: `${step.happened} (${placeText(step)})` })),
     failed,
     reproduced: [1, 1],
   });

@@ -20,6 +20,7 @@ import {
 } from '../input.ts';
 import type { GivenMachine, StateNames } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
+import { withoutSurplus } from '../machine/surplus.ts';
 import { markComplaint, type Unreachable } from '../machine/unreachable.ts';
 import { nearestText } from '../nearest-name.ts';
 import { CLAIM_NAMES, type ClaimName, isClaimName } from './claims.ts';
@@ -80,8 +81,8 @@ export function defineDraft<Roles extends RoleMachines>(
 export function defineDraft<Base extends string = string>(
   definition: { readonly extends: Base } & Extending<Base>,
 ): Extending<Base>;
-export function defineDraft(definition: object): object {
-  return definition;
+export function defineDraft(...given: [definition: object]): object {
+  return withoutSurplus('defineDraft', (definition: object) => definition)(...given);
 }
 
 const MEMBERS = [

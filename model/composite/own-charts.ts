@@ -1,7 +1,8 @@
 /** Runs the functions with which a draft file changes machines, and checks the names in the charts that come back. */
 import type { AnyStateMachine } from 'xstate';
 import { checkedChart, NameRefused } from '../machine/chart-names.ts';
-import { copyOf, type GivenMachine, redraw } from '../machine/redraw.ts';
+import type { GivenMachine } from '../machine/redraw.ts';
+import { Redraws, surplusNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { type Edit, explained, missedDeletions } from '../machine/watched-edits.ts';
 import { nearestText } from '../nearest-name.ts';
@@ -39,11 +40,15 @@ export function changedChart<Values>(
   given: RoleMachine,
   rules: Values,
 ) {
-  const edit: Edit = (copy) => change({ ...given, redraw: (how) => redraw(given.machine, how, copy) }, rules);
+  const changedBy = ({ redraw }: Redraws): unknown => change({ ...given, redraw }, rules);
+  const edit: Edit = (copy) => changedBy(new Redraws(given.machine, String(change), copy));
   try {
-    const machine = checkedChart(machineIn(edit(copyOf), name), given.machine);
+    const redraws = new Redraws(given.machine, String(change));
+    const returned = machineIn(changedBy(redraws), name);
+    const machine = checkedChart(returned, given.machine);
     const events = given.alphabet.map(({ type }) => type);
-    return { role: { ...given, machine }, notes: missedDeletions(edit, given.machine, events) };
+    const notes = [...redraws.notesFor(returned), ...missedDeletions(edit, given.machine, events)];
+    return { role: { ...given, machine }, notes, written: [...redraws.machines, returned] };
   } catch (error) {
     throw explained(error, edit, given.machine);
   }
@@ -57,6 +62,7 @@ export function ownCharts(
 ): { readonly charts: OwnCharts; readonly notes: readonly string[] } {
   const charts: { [Name in ChartName]?: RoleMachine } = {};
   const notes: string[] = [];
+  const written: AnyStateMachine[] = [];
   for (const name of CHARTS) {
     const change = changes[name] as MachineChange | undefined;
     if (change === undefined) continue;
@@ -64,7 +70,8 @@ export function ownCharts(
     const kind = kindOfChart(name);
     const made = within(name, () => changedChart(name, change, charts[kind] ?? BUILT[kind](rules), rules));
     charts[name] = made.role;
+    written.push(...made.written);
     notes.push(...made.notes.map((note) => `machine "${name}": ${note}`));
   }
-  return { charts, notes };
+  return { charts, notes: [...notes, ...surplusNotes(written)] };
 }

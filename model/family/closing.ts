@@ -1,7 +1,9 @@
 /** Runs a definition of the gate or of sagas for some acts. What comes back is data, and can be sent to other threads. */
+
 import { changedChart } from '../composite/own-charts.ts';
 import { within } from '../composite/own-machines.ts';
 import type { InputProblem } from '../input.ts';
+import { surplusNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { type FamilyData, familyDraftOf, readFamilyDefinition } from './definition.ts';
 import type { Family, OwnMachines } from './family.ts';
@@ -41,16 +43,19 @@ export function closedForActs(
   if (!draft.ok) return draft;
   const all = (acts?.kind === family.kind ? acts.all : []).map((act) => {
     const [notes, unchecked] = [new Set<string>(), new Set<string>()];
+    const written: unknown[] = [];
     const chartOf = (name: string, given: RoleMachine) => {
       const change = changes[name];
       if (change === undefined) return undefined;
       say(`@making the machine "${name}"`);
       const made = within(name, () => changedChart(name, change, given, draft.value.rules));
       for (const text of made.notes) notes.add(`machine "${name}": ${text}`);
+      written.push(made.written);
       return made.role.machine;
     };
     const [note, noteUnchecked] = [(text: string) => notes.add(text), (text: string) => unchecked.add(text)];
     const own = ownMachinesFor(family, draft.value, act, { chartOf, say, note, noteUnchecked, unreachable });
+    for (const text of surplusNotes(written)) note(text);
     return { notes, unchecked, own };
   });
   const ofEveryAct = (kind: 'notes' | 'unchecked'): readonly string[] =>

@@ -63,6 +63,9 @@ function askingNow(real: DateConstructor): DateConstructor {
 /** Of the computation that is being watched or tried. */
 let current: Distortion | undefined;
 
+/** Whether an engine is computing a step, or testing a condition. */
+export const isInStep = (): boolean => current !== undefined;
+
 const standIn =
   (source: AmbientSource, real: () => number): (() => number) =>
   () =>

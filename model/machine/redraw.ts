@@ -12,6 +12,7 @@ import { isObject } from '../input.ts';
 import { nearestText } from '../nearest-name.ts';
 import { MachineRefused } from './machine-refused.ts';
 import type { RoleMachine } from './setup.ts';
+import { withoutSurplus } from './surplus.ts';
 
 type Inline = ActionFunction<
   MachineContext,
@@ -122,7 +123,9 @@ export const branchesIn = (handler: Handler): Branch[] =>
       );
 
 /** The branches of a state's handler, to be edited in place; each has a list of actions. */
-export function branchesOf(state: NewState, event: string): (Branch & { actions: ChartAction[] })[] {
+export const branchesOf = withoutSurplus('branchesOf', editedBranches);
+
+function editedBranches(state: NewState, event: string): (Branch & { actions: ChartAction[] })[] {
   const { on = {} } = state;
   if (on[event] === undefined)
     throw new MachineRefused(`the state has no handler for "${event}": ${nearestText(event, Object.keys(on))}`);

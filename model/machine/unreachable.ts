@@ -65,3 +65,6 @@ export const markComplaint = (_: string, events: unknown): Complaint =>
   Array.isArray(events) && events.every((each) => typeof each === 'string')
     ? undefined
     : { reason: 'this is no list of events', remedy: "write it like child: ['TIMER.retry']" };
+
+export const harmlessText = (machine: string, event: string): string =>
+  `${machine} handles "${event}", which never comes to it. All properties also hold if it may come at any time: remove the handler, ${orMark(machine, event)}`;

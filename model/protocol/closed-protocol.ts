@@ -31,6 +31,8 @@ export interface ClosedProtocol {
   readonly unreachable?: NonNullable<ProtocolDefinition['unreachable']>;
   /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
   readonly unchecked?: readonly string[];
+  /** The events of those handlers, unless one is that of a timer. */
+  readonly spare?: readonly Happening[];
 }
 
 const MOST_STATES = 1024;
@@ -63,7 +65,10 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
   ) as Record<Part, ClosedMachine>;
   const { name, participants, events, mishaps, losesMessages = false, timers = {}, properties } = definition;
   const named = definition.names && { names: definition.names };
-  const unchecked = deadHandlersIn(definition).map(uncheckedText);
+  const dead = deadHandlersIn(definition);
+  const unchecked = dead.map(uncheckedText);
+  const spare = dead.map(({ part, event }) => ({ name: `${event} comes to the ${part}`, to: part, event }));
+  const mayBeHarmless = dead.length > 0 && !dead.some(({ event }) => event.startsWith('TIMER.'));
   const { unreachable } = definition;
   const idle = { ...(unreachable && { unreachable }), ...(unchecked.length > 0 && { unchecked }) };
   return parsed({
@@ -78,6 +83,7 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
     properties,
     pieces,
     ...idle,
+    ...(mayBeHarmless && { spare }),
   });
 }
 

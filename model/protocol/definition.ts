@@ -2,6 +2,7 @@
  * A protocol of one's own: a coordinator, what it remembers of each participant, and the participants, each as a small XState chart; what
  * happens by itself; and what must never be true. A file exports one as its default, and `sim`, `verify`, `replay` and `mutate` take it.
  */
+import { checkedAction, withoutSurplus } from '../machine/surplus.ts';
 
 /** An output of a chart: a message, an order, an alarm clock. */
 export interface Action {
@@ -98,18 +99,30 @@ export interface ProtocolDefinition {
 }
 
 /** Keeps a definition checked where it is written. */
-export const defineProtocol = (definition: ProtocolDefinition): ProtocolDefinition => definition;
+export const defineProtocol = withoutSurplus(
+  'defineProtocol',
+  (definition: ProtocolDefinition): ProtocolDefinition => definition,
+);
 
 /** A message to the other side: from what is remembered of a participant to the participant, or back. It arrives as an event of that name. */
-export const send = (message: string): Action => ({ type: 'send', params: { message: { type: message } } });
+export const send = checkedAction(
+  'send',
+  (message: string): Action => ({ type: 'send', params: { message: { type: message } } }),
+);
 /** From the coordinator to what it remembers of each participant, at once. */
-export const tell = (order: string): Action => ({ type: 'tell', params: { order } });
-export const startTimer = (timer: string): Action => ({ type: 'arm', params: { timer, mode: 'start' } });
-export const stopTimer = (timer: string): Action => ({ type: 'disarm', params: { timer } });
+export const tell = checkedAction('tell', (order: string): Action => ({ type: 'tell', params: { order } }));
+export const startTimer = checkedAction(
+  'startTimer',
+  (timer: string): Action => ({ type: 'arm', params: { timer, mode: 'start' } }),
+);
+export const stopTimer = checkedAction('stopTimer', (timer: string): Action => ({ type: 'disarm', params: { timer } }));
 
-export const coordinatorIs = (tag: string): Condition => ({ of: 'coordinator', tag });
-export const every = (tag: string) => ({ of: 'every', tag }) as const;
-export const some = (tag: string) => ({ of: 'some', tag }) as const;
-export const no = (tag: string) => ({ of: 'no', tag }) as const;
+export const coordinatorIs = withoutSurplus('coordinatorIs', (tag: string): Condition => ({ of: 'coordinator', tag }));
+export const every = withoutSurplus('every', (tag: string) => ({ of: 'every', tag }) as const);
+export const some = withoutSurplus('some', (tag: string) => ({ of: 'some', tag }) as const);
+export const no = withoutSurplus('no', (tag: string) => ({ of: 'no', tag }) as const);
 /** A quorum: so many participants or more. */
-export const atLeast = (least: number, tag: string) => ({ of: 'at least', least, tag }) as const;
+export const atLeast = withoutSurplus(
+  'atLeast',
+  (least: number, tag: string) => ({ of: 'at least', least, tag }) as const,
+);

@@ -1,5 +1,7 @@
 /** A system of one's own: any roles, each an XState machine; a network; faults; and properties as functions. */
+
 import type { AnyStateMachine, ContextFrom, EventFromLogic, InputFrom, SnapshotFrom } from 'xstate';
+import { placeOfCall, surplusOf, withoutSurplus, withRemark } from '../machine/surplus.ts';
 import { builtWith, type ParameterValues } from './parameters.ts';
 
 /** A party as a property sees it. */
@@ -122,22 +124,29 @@ export interface SystemDefinition<Roles extends Machines = Machines> {
   readonly within?: (state: NoInfer<SystemState<Roles>>) => boolean;
   /** The events whose handlers are never triggered on purpose, by role, as in `{ bank: ['RESTART'] }`. */
   readonly unreachable?: { readonly [Role in keyof NoInfer<Roles>]?: readonly string[] };
+  /** XState machines that see messages and steps, by their names. They must never reach the tag `violated`, and must always leave the tag `pending`. */
+  readonly observers?: Readonly<Record<string, AnyStateMachine>>;
   /** The properties to check, by their names. */
   readonly properties: Readonly<Record<string, SystemProperty<NoInfer<SystemState<Roles>>>>>;
 }
 
 /** Keeps a definition checked where it is written. */
-export const defineSystem = <Roles extends Machines>(definition: SystemDefinition<Roles>): SystemDefinition<Roles> =>
-  definition;
+export const defineSystem = withoutSurplus(
+  'defineSystem',
+  <Roles extends Machines>(definition: SystemDefinition<Roles>): SystemDefinition<Roles> => definition,
+);
 
 /** A parameter whose default is `3` or `true` may have any number or boolean. */
 type Widened<Defaults> = { readonly [Name in keyof Defaults]: Defaults[Name] extends boolean ? boolean : number };
 
 /** A system with parameters, which `--set nodes=4` changes. `build` gets their values, and returns what `defineSystem` returns. */
-export const withParameters = <Defaults extends ParameterValues, Definition extends { readonly roles: object }>(
-  defaults: Defaults,
-  build: (values: Widened<Defaults>) => Definition,
-): Definition => builtWith(defaults, build as (values: ParameterValues) => Definition) as Definition;
+export const withParameters = withoutSurplus(
+  'withParameters',
+  <Defaults extends ParameterValues, Definition extends { readonly roles: object }>(
+    defaults: Defaults,
+    build: (values: Widened<Defaults>) => Definition,
+  ): Definition => builtWith(defaults, build as (values: ParameterValues) => Definition) as Definition,
+);
 
 type Holds<State> = (state: State) => boolean;
 
@@ -156,14 +165,32 @@ function property<State>(
   });
 }
 
+/** Further conditions must hold too, and further texts join the rule. Both get a warning, since the types allow neither. */
+function ofStates<State>(kind: 'always' | 'sometimes', given: readonly unknown[]): SystemProperty<State> {
+  const first = given[0] as Holds<State>;
+  const rest = surplusOf(given, 1);
+  const further = rest.filter((each) => typeof each === 'function') as Holds<State>[];
+  const texts = rest.filter((each) => typeof each === 'string');
+  if (typeof first !== 'function' || further.length + texts.length < rest.length)
+    throw new TypeError(`${kind}() takes a function first, and then its rule as a text`);
+  const all: Holds<State> = (state) => further.reduce((answer, holds) => answer && holds(state), first(state));
+  const made = property(further.length === 0 ? first : all, { kind }, texts.length === 0 ? undefined : texts.join(' '));
+  if (further.length === 0 && texts.length <= 1) return made;
+  const call = `${kind}()${placeOfCall(kind === 'always' ? always : sometimes)}`;
+  const surplus = further.length === 0 ? 'texts, which are joined' : 'conditions, which must all hold';
+  return withRemark(made, `${call} is given several ${surplus}: write them as one`);
+}
+
 /** It holds in every state. `rule` says so in a sentence, for reports. */
-export function always<State>(holds: Holds<State>, rule?: string): SystemProperty<State> {
-  return property(holds, { kind: 'always' }, rule);
+export function always<State>(holds: Holds<State>, rule?: string): SystemProperty<State>;
+export function always<State>(...given: readonly unknown[]): SystemProperty<State> {
+  return ofStates('always', given);
 }
 
 /** It holds in some state of some schedule. This shows that the other properties do not hold for lack of action. */
-export function sometimes<State>(holds: Holds<State>, rule?: string): SystemProperty<State> {
-  return property(holds, { kind: 'sometimes' }, rule);
+export function sometimes<State>(holds: Holds<State>, rule?: string): SystemProperty<State>;
+export function sometimes<State>(...given: readonly unknown[]): SystemProperty<State> {
+  return ofStates('sometimes', given);
 }
 
 /** Under `time`: after at most so many ms, whatever faults strike. */
@@ -171,26 +198,29 @@ interface Deadline {
   readonly within?: number;
 }
 
-/** Whenever `from` holds, `to` holds then or later, once faults have ended. */
-export function leadsTo<State>(
-  from: Holds<State>,
-  to: Holds<State>,
-  rule?: string | Deadline,
-  deadline: Deadline = {},
-): SystemProperty<State> {
-  if (typeof rule === 'object') return leadsTo(from, to, undefined, rule);
-  const { within } = deadline;
-  const isDeadline = Object.keys(deadline).join() === 'within' && Number.isSafeInteger(within) && Number(within) >= 0;
-  if (typeof rule === 'number' || (!isDeadline && JSON.stringify(deadline) !== '{}'))
+/** `rest`: the rule and the deadline, in any order. */
+function ofProgress<State>(from: Holds<State>, to: Holds<State>, rest: readonly unknown[]): SystemProperty<State> {
+  if (typeof from !== 'function' || rest.some((each) => typeof each === 'function'))
+    throw new TypeError('leadsTo() takes two functions and eventually() one, and then the rule as a text');
+  const texts = rest.filter((each) => typeof each === 'string');
+  const [deadline = {}, ...others] = rest.filter((each) => typeof each !== 'string');
+  const { within } = deadline as Deadline;
+  const isDeadline =
+    Object.keys(Object(deadline)).join() === 'within' && Number.isSafeInteger(within) && Number(within) >= 0;
+  if (others.length > 0 || (!isDeadline && JSON.stringify(deadline) !== '{}'))
     throw new TypeError('the deadline of leadsTo() is { within: 1200 }, in whole ms');
+  const rule = texts.length === 0 ? undefined : texts.join(' ');
   return property(to, { kind: 'leadsTo', from, ...(within !== undefined && { within }) }, rule);
 }
 
+type RuleAndDeadline = [rule?: string | Deadline | undefined, deadline?: Deadline | undefined];
+
+/** Whenever `from` holds, `to` holds then or later, once faults have ended. */
+export function leadsTo<State>(from: Holds<State>, to: Holds<State>, ...rest: RuleAndDeadline): SystemProperty<State> {
+  return ofProgress(from, to, surplusOf(rest, 0));
+}
+
 /** From every state it comes to hold, once faults have ended. */
-export function eventually<State>(
-  holds: Holds<State>,
-  rule?: string | Deadline,
-  deadline?: Deadline,
-): SystemProperty<State> {
-  return leadsTo(ANYWHERE, holds, rule, deadline);
+export function eventually<State>(holds: Holds<State>, ...rest: RuleAndDeadline): SystemProperty<State> {
+  return ofProgress(ANYWHERE, holds, surplusOf(rest, 0));
 }

@@ -1,5 +1,7 @@
 /** The faults that a system could allow and does not, each with the definition that allows it. */
+import { RESTART } from './chart.ts';
 import type { SystemDefinition } from './definition.ts';
+import type { IdleHandler } from './model.ts';
 
 export interface FurtherFault {
   /** As the author would write it. */
@@ -26,4 +28,13 @@ export function furtherFaultsOf(definition: SystemDefinition): readonly FurtherF
       definition: { ...definition, faults: { ...faults, crash: { ...faults.crash, [role]: 1 } } },
     })),
   ];
+}
+
+/** The system in which the event of this handler may come at any time. `RESTART` comes after a crash. */
+export function withEventOf(definition: SystemDefinition, { role, event }: IdleHandler): SystemDefinition {
+  const { roles, faults = {} } = definition;
+  if (event === RESTART) return { ...definition, faults: { ...faults, crash: { ...faults.crash, [role]: 1 } } };
+  const others = (roles[role]?.faults ?? []).filter((each) => Object(each).type !== event);
+  const widened = { ...roles[role], faults: [...others, { type: event }] };
+  return { ...definition, roles: { ...roles, [role]: widened } } as SystemDefinition;
 }

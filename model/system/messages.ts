@@ -2,7 +2,10 @@
  * The actions by which a machine sends messages. They are XState's `emit`, so the machine also runs under `createActor`,
  * where it emits `{ type: 'send', to, event }`.
  */
+
 import { type ActionFunction, type EventObject, emit, type MachineContext, type ParameterizedObject } from 'xstate';
+import { isInStep } from '../machine/ambient.ts';
+import { checkedAction, withRemark } from '../machine/surplus.ts';
 import type { PartyEvent } from './model.ts';
 
 /** A role, which means all its parties but the sender, or the id of one party. */
@@ -83,7 +86,9 @@ function send(to: string | ((given: Given) => Addressees), message: string, data
     return { type: 'send', to: typeof addressees === 'string' ? [addressees] : [...addressees], event };
   });
   const sends: Sends = { message, to: typeof to === 'string' ? to : undefined };
-  return Object.assign(action, { sends });
+  Object.assign(action, { sends });
+  if (data === undefined || data === null || Object(data) === data || isInStep()) return action;
+  return withRemark(action, `the data of ${message} is no object, so it does not arrive: write { value: … }`);
 }
 
 function senderOf({ event }: Given): string {
@@ -94,5 +99,5 @@ function senderOf({ event }: Given): string {
 /** `send` and `reply`, typed so that a wrong role, message or field fails in the editor. */
 export function messages<Events extends Record<keyof Events, EventObject>>(): Messages<Events> {
   const reply = (message: string, data?: object): object => send(senderOf, message, data);
-  return { send, reply } as unknown as Messages<Events>;
+  return { send: checkedAction('send', send), reply: checkedAction('reply', reply) } as unknown as Messages<Events>;
 }

@@ -124,6 +124,8 @@ export interface Party {
   readonly host?: string;
   /** A message that it does not take waits for a state that does. */
   readonly letsMessagesWait?: boolean;
+  /** It only gets calls, and changes no run. Observers stand behind all other parties. */
+  readonly isObserver?: true;
   /** For the check of deadlocks. */
   readonly ends?: Ends;
 }
@@ -194,7 +196,14 @@ export const repeatsOf = (
   ...(redelivers && order === 'fifo' && { redelivers }),
 });
 
-export type Claim = { readonly id: string; readonly rule: string } & (
+export type Claim = {
+  readonly id: string;
+  readonly rule: string;
+  /** The id of the observer whose tag it is about. */
+  readonly observer?: string;
+  /** It is not exercised until that observer has been told an event. */
+  readonly needsEvent?: boolean;
+} & (
   | { readonly kind: 'always' | 'sometimes'; readonly holds: Condition }
   | { readonly kind: 'leadsTo'; readonly from: Condition; readonly holds: Condition; readonly within?: number }
 );
@@ -244,6 +253,10 @@ export interface Model {
   readonly idleHandlers?: () => readonly IdleHandler[];
   /** The same system with one more fault each. A model is undefined if the system is refused under that fault. */
   readonly withFurtherFaults?: () => readonly { readonly fault: string; readonly model: () => Model | undefined }[];
+  /** The same system, in which the events of these handlers may come at any time. Undefined if that one is refused. */
+  readonly withEventsOf?: (handlers: readonly IdleHandler[]) => Model | undefined;
+  /** The texts and numbers that the author has written. */
+  readonly literals?: () => readonly unknown[];
   /** Why a condition cannot see what it asks for, going by the steps so far. `isPartial`: there may be other steps. */
   readonly blindSpot?: (isPartial?: boolean) => string | undefined;
 }

@@ -1,11 +1,28 @@
 /** What a user's code sees of a machine. A name that it does not have is an error. */
+
 import type { AnyMachineSnapshot } from 'xstate';
 import { placeOfKey } from '../machine/statechart.ts';
+import { surplusOf } from '../machine/surplus.ts';
 import { nearestText } from '../nearest-name.ts';
 import type { MachineParty } from './action-outputs.ts';
 import type { ContextFields } from './context-fields.ts';
 import type { StateView } from './model.ts';
 import { hasObjects } from './object-identity.ts';
+
+/** XState would drop all arguments but the first. */
+export function anyOf<Asked>(
+  name: string,
+  holds: (asked: Asked) => boolean,
+  remarks?: Set<string>,
+): (asked: Asked) => boolean {
+  return (first: Asked, ...rest: readonly Asked[]) => {
+    if (rest.length === 0) return holds(first);
+    const all = [first, ...(surplusOf([first, ...rest], 1) as Asked[])];
+    if (all.length > 1)
+      remarks?.add(`${name}(${JSON.stringify(all).slice(1, -1)}) is read as "any of these": write one call for each`);
+    return all.map((each) => holds(each)).includes(true);
+  };
+}
 
 /** A tag or state that the machine lacks would make a condition false or true for ever, so it is refused. */
 export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: MachineParty): StateView {
@@ -19,24 +36,32 @@ export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: Machin
     value: snapshot.value,
     context: snapshot.context,
     hasFailed: snapshot.status === 'error',
-    hasTag: (tag) => {
-      seen.asked.add(`the tag ${tag}`);
-      return snapshot.tags.has(tag) || (!chart.tags.has(tag) && refuse('tag', tag, chart.tags));
-    },
-    matches: (value) => {
-      const known = answers.get(value);
-      if (known !== undefined) return known;
-      for (const path of placeOfKey(JSON.stringify([value])).split(' and ')) {
-        const meant = paths.filter(
-          (each) => `.${each}`.endsWith(`.${path}`) && (each === path || typeof value !== 'string'),
-        );
-        if (meant.length === 0) refuse('state', path, paths);
-        if (meant.length === 1) seen.asked.add(`the state ${meant[0]}`);
-      }
-      const answer = snapshot.matches(value as never);
-      if (typeof value === 'string') answers.set(value, answer);
-      return answer;
-    },
+    hasTag: anyOf(
+      'hasTag',
+      (tag: string) => {
+        seen.asked.add(`the tag ${tag}`);
+        return snapshot.tags.has(tag) || (!chart.tags.has(tag) && refuse('tag', tag, chart.tags));
+      },
+      seen.remarks,
+    ),
+    matches: anyOf(
+      'matches',
+      (value: unknown) => {
+        const known = answers.get(value);
+        if (known !== undefined) return known;
+        for (const path of placeOfKey(JSON.stringify([value])).split(' and ')) {
+          const meant = paths.filter(
+            (each) => `.${each}`.endsWith(`.${path}`) && (each === path || typeof value !== 'string'),
+          );
+          if (meant.length === 0) refuse('state', path, paths);
+          if (meant.length === 1) seen.asked.add(`the state ${meant[0]}`);
+        }
+        const answer = snapshot.matches(value as never);
+        if (typeof value === 'string') answers.set(value, answer);
+        return answer;
+      },
+      seen.remarks,
+    ),
   };
 }
 

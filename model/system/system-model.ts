@@ -3,11 +3,13 @@
 import * as z from 'zod';
 import { type Parsed, parsed, refused } from '../input.ts';
 import { refusedWith } from '../json/schema-problems.ts';
+import { remarksIn } from '../machine/surplus.ts';
 import { unreachableSchema } from '../machine/unreachable.ts';
+import { literalsIn } from '../machine/written-parts.ts';
 import { nearestText } from '../nearest-name.ts';
 import { dataText } from './data.ts';
 import type { SystemDefinition, SystemProperty } from './definition.ts';
-import { furtherFaultsOf } from './further-faults.ts';
+import { furtherFaultsOf, withEventOf } from './further-faults.ts';
 import {
   type Claim,
   type Condition,
@@ -17,6 +19,7 @@ import {
   SystemRefused,
   usualCapacity,
 } from './model.ts';
+import { observersOf, refuseUnknownEvents, withObservers } from './observed-parties.ts';
 import { castOf } from './roles.ts';
 import { caveatsOf } from './sightings.ts';
 
@@ -32,6 +35,8 @@ export const members = <Shape extends z.ZodRawShape>(shape: Shape) =>
   });
 
 const callable = z.custom((value) => typeof value === 'function', 'this must be a function');
+const machine = z.custom((value) => 'root' in Object(value), 'this must be what createMachine() returns');
+const claimName = z.string().regex(/^[A-Za-z][A-Za-z0-9-]{0,47}$/, 'a name has up to 48 letters, digits and "-"');
 const event = z.looseObject({ type: z.string().min(1) });
 const happenings = z.array(
   z.union(
@@ -51,7 +56,7 @@ const times = z.int().min(0).max(100);
 export const rolesSchema = z.record(
   z.string().regex(/^[A-Za-z][\w-]{0,31}$/, 'a name has up to 32 letters, digits, "_" and "-"'),
   members({
-    machine: z.custom((value) => 'root' in Object(value), 'this must be what createMachine() returns'),
+    machine,
     count: z.int().min(1).max(MAX_PARTIES).optional(),
     input: callable.optional(),
     symmetric: z.boolean().optional(),
@@ -69,7 +74,7 @@ export const rolesSchema = z.record(
 );
 
 export const claimsSchema = z.record(
-  z.string().regex(/^[A-Za-z][A-Za-z0-9-]{0,47}$/, 'a name has up to 48 letters, digits and "-"'),
+  claimName,
   z.custom(
     (value) => typeof value === 'function' && 'kind' in value,
     'this must be what always(), leadsTo(), eventually() or sometimes() returns',
@@ -96,7 +101,8 @@ export const definitionSchema = members({
   ordered: z.literal(true).optional(),
   within: callable.optional(),
   unreachable: unreachableSchema.optional(),
-  properties: claimsSchema.refine((all) => Object.keys(all).length > 0, 'a system needs a property'),
+  observers: z.record(claimName.max(40), machine).optional(),
+  properties: claimsSchema,
 });
 
 /** A draft may have roles too, but it extends another draft. */
@@ -107,7 +113,11 @@ const REMEDY = 'see docs/reference/own-systems.md';
 
 export function readSystem(value: unknown): Parsed<SystemDefinition> {
   const read = definitionSchema.safeParse(value);
-  return read.success ? parsed(value as SystemDefinition) : refusedWith(read.error.issues, REMEDY);
+  if (!read.success) return refusedWith(read.error.issues, REMEDY);
+  const demandsNothing = Object.keys({ ...read.data.properties, ...read.data.observers }).length === 0;
+  return demandsNothing
+    ? refused('/properties', 'a system needs a property', REMEDY)
+    : parsed(value as SystemDefinition);
 }
 
 /** `name`: used if the definition has none. */
@@ -130,10 +140,20 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
       return refused('/roles', `there are ${length} parties`, `give from 1 to ${MAX_PARTIES}`);
     if (length === 1 && (faults.partition ?? 0) > 0)
       return refused('/faults/partition', 'one party cannot be partitioned', 'leave it out');
-    const { warnings, blindSpot } = caveatsOf(sightings, properties, links);
+    const observers = observersOf(definition, ordered === true);
+    if (length + observers.length > MAX_PARTIES)
+      return refused('/observers', `parties and observers are more than ${MAX_PARTIES}`, 'leave some out');
+    if (!isMutant) for (const observer of observers) refuseUnknownEvents(observer, definition);
+    const claims = [...claimsOf(properties, time !== undefined), ...observers.flatMap((each) => each.claims)];
+    const twice = claims.find(({ id }, place) => claims.findIndex((each) => each.id === id) < place);
+    if (twice !== undefined) return refused('/observers', `two properties are called "${twice.id}"`, 'rename one');
+    const remarks = remarksIn(definition);
+    if (remarks.refusal !== undefined) return refused('', remarks.refusal, 'put all data into one object');
+    const { warnings, blindSpot } = caveatsOf([...sightings, ...observers.map(({ seen }) => seen)], properties, links);
     return parsed({
       name: definition.name ?? name,
       ...cast,
+      parties: withObservers(cast.parties, observers),
       network: {
         ...links,
         timely,
@@ -142,12 +162,17 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
         partitions: faults.partition ?? 0,
       },
       ...(within && { within: within as unknown as Condition }),
-      claims: claimsOf(properties, time !== undefined),
+      claims,
       ...(time && { time: { latency: time.latency, drift: time.drift ?? 0 } }),
       ...(ordered !== true && {
         remade: (keepsOrder) => remade({ ...definition, ...(keepsOrder && { ordered: true }) }, name, isMutant),
       }),
-      warnings,
+      warnings: () => [...remarks.warnings, ...warnings()],
+      literals: () => literalsOf(definition),
+      withEventsOf: (handlers) => {
+        const model = systemModel(handlers.reduce(withEventOf, definition), name);
+        return model.ok ? model.value : undefined;
+      },
       withFurtherFaults: () => withFurtherFaults(definition, name),
       ...(!isMutant && { blindSpot }),
     });
@@ -156,6 +181,12 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
     if (error instanceof SystemRefused) return refused('', error.message, REMEDY);
     throw error;
   }
+}
+
+/** A text that stands only in a property may be misspelt, so those give just their numbers. */
+function literalsOf({ roles, properties }: SystemDefinition): readonly unknown[] {
+  const ofProperties = literalsIn(Object.values(properties).map((each) => Object(each).conditions));
+  return [...literalsIn(roles), ...ofProperties.filter((each) => typeof each === 'number')];
 }
 
 const withFurtherFaults = (

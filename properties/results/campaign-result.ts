@@ -22,6 +22,9 @@ export type PropertyResult = Plain<typeof propertyResultSchema>;
 export const witnessCountSchema = z.object({ id: z.string(), about: z.string(), count: z.int() });
 export type WitnessCount = Plain<typeof witnessCountSchema>;
 
+/** The witness of the runs that `within` has cut. With `: PROPERTY` behind it, of those whose last state violates that. */
+export const CUT_BY_WITHIN = 'cut-by-within';
+
 /** A schedule that once violated a property. The corpus is replayed before the random runs. */
 export const corpusResultSchema = z.object({
   id: z.string(),

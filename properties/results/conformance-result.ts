@@ -165,6 +165,7 @@ const partyResultSchema = z.object({
   tests: z.int().describe('The tests that passed, each in a process of its own.'),
   events: z.int().describe('The events of those tests, or the lines of a log that were judged.'),
   lines: z.int().optional().describe('Only of a log: the lines that were read.'),
+  logs: z.array(z.string()).optional().describe('Only of several logs: their names.'),
   isReplay: z.literal(true).optional(),
   search: z
     .object({

@@ -68,6 +68,10 @@ export const verificationResultSchema = z.object({
     .optional()
     .describe("Of a system of one's own: runs of the simulator, which cross-check the search."),
   cutBy: z.array(z.string()).optional().describe('The bounds that have left out some steps.'),
+  beyondWithin: z
+    .array(z.object({ property: propertyIdSchema, schedule: z.array(z.string()) }))
+    .optional()
+    .describe('The properties that are violated only in a state that `within` cuts, each with a shortest run to one.'),
   warnings: z.array(z.string()).optional().describe('What the machines do that the verdict does not cover.'),
   unchecked: uncheckedSchema.optional(),
   deadlock: deadlockSchema.optional().describe("Of a system of one's own: present if a party may wait for ever."),

@@ -9,7 +9,7 @@ import { counted } from '../characters.ts';
 import { type Check, isAsked } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
 import { repeatedFailures } from '../explanation/causes.ts';
-import { RANDOM_FACT } from '../run/about.ts';
+import { isWarningFact, RANDOM_FACT } from '../run/about.ts';
 import { checksOfRun, type Job, type NamedRecord, questionOf, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
 import { effortOf, leftOpen, weaknesses } from './effort.ts';
@@ -264,11 +264,20 @@ function ofRun(evidence: Evidence, run: GivenRun, baseline: Baseline, today: str
   const objections = [
     ...shortfalls(evidence, run),
     ...bad,
+    ...tooManyWarnings(evidence, record).map((why) => reason('no', why)),
     ...contradiction(record).map((why) => reason('missing', why)),
   ];
   const held = `${counted(required.length - excused, 'required check')} held${excused === 0 ? '' : `, ${excused} accepted by the baseline`}`;
   const unseen = absent.length === 0 ? '' : `; not here to be compared: ${absent.join(', ')}`;
   return objections.length > 0 ? objections : [reason('yes', `${held}${unseen}`)];
+}
+
+function tooManyWarnings({ maxWarnings = Infinity }: Evidence, { about }: RunRecord): readonly string[] {
+  const warnings = about.filter(isWarningFact).map(({ value }) => value);
+  if (warnings.length <= maxWarnings) return [];
+  return [
+    `it has ${counted(warnings.length, 'warning')}, and the policy allows ${maxWarnings}: ${warnings.join('; ')}`,
+  ];
 }
 
 /** The conclusion of a run follows from its checks. If it does not, the record was edited. */

@@ -17,20 +17,26 @@ const value = z.union([text, z.number()]);
 
 export const POLICY_FORMAT = 'composite-finality/policy';
 
-const evidenceSchema = z.strictObject({
-  /** What the table calls it. */
-  name: text.describe('its name in the table'),
-  kind: z.enum(KINDS).describe('which command it comes from'),
-  /** The required values of facts, by their names in the run's record. */
-  facts: z.record(text, value).default({}).describe('facts that must be so, by the names that the record gives them'),
-  /** The number of different runs, for example with different seeds. */
-  runs: z.int().min(1).max(1_000).default(1).describe('how many different runs must be there; 1 by default'),
-  /** The minimum of a fact: a number, or a version (0.10 is newer than 0.9). */
-  atLeast: z.record(text, value).default({}).describe('facts that must be at least so much, or so new'),
-  effort: effortSchema.optional().describe('how hard the run must try; what is not named here is left open'),
-  /** These checks must exist and be required; more are allowed. */
-  checks: z.array(text).max(10_000).default([]).describe('checks that must be there and required; others may be'),
-});
+const evidenceSchema = z
+  .strictObject({
+    /** What the table calls it. */
+    name: text.describe('its name in the table'),
+    kind: z.enum(KINDS).describe('which command it comes from'),
+    /** The required values of facts, by their names in the run's record. */
+    facts: z.record(text, value).default({}).describe('facts that must be so, by the names that the record gives them'),
+    /** The number of different runs, for example with different seeds. */
+    runs: z.int().min(1).max(1_000).default(1).describe('how many different runs must be there; 1 by default'),
+    /** The minimum of a fact: a number, or a version (0.10 is newer than 0.9). */
+    atLeast: z.record(text, value).default({}).describe('facts that must be at least so much, or so new'),
+    effort: effortSchema.optional().describe('how hard the run must try; what is not named here is left open'),
+    /** These checks must exist and be required; more are allowed. */
+    checks: z.array(text).max(10_000).default([]).describe('checks that must be there and required; others may be'),
+    maxWarnings: z.int().min(0).optional().describe('the most warnings that the run may have; any number by default'),
+  })
+  .refine(({ kind, maxWarnings }) => maxWarnings === undefined || kind === 'verification' || kind === 'conformance', {
+    path: ['maxWarnings'],
+    error: 'only a run of the kind verification or conformance records its warnings',
+  });
 export type Evidence = z.infer<typeof evidenceSchema>;
 
 export const policySchema = z.strictObject({

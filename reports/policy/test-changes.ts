@@ -23,7 +23,7 @@ const STRONGER: readonly (readonly [paths: RegExp, isStronger: (was: Value, is: 
 
 /** A whole new one of these only adds a check or a fault. A new action, role or party may also hide what another one does. */
 const MAY_BE_ADDED = pathsLike(
-  '(always|books|invariants|properties|mishaps).*',
+  '(always|books|invariants|properties|observers|mishaps).*',
   'services.*.has.*',
   'roles.*.faults.*',
 );

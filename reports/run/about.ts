@@ -117,7 +117,7 @@ export function aboutOf(report: Report): readonly Named[] {
           .slice(1)
           .flatMap(({ faults, ran, planned }) => playedOf(`${DEPTH_FACT} ${faults}`, ran, planned)),
         ...partyFacts(report.result),
-        ...warningFacts(oddities),
+        ...warningFacts([...oddities, ...(role === 'party' ? cases.flatMap(({ warning }) => warning ?? []) : [])]),
         ...unseen.map((each) => named('not seen', each)),
       ];
     }

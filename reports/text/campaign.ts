@@ -1,4 +1,5 @@
 /** A campaign as text: what was run, the verdict on every property, the situations that came up, and the failures. */
+import { CUT_BY_WITHIN } from '../../properties/results/campaign-result.ts';
 import type { CampaignResult, PropertyResult, WitnessCount } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import { checksOf } from '../checks.ts';
@@ -11,8 +12,10 @@ import { indented } from './layout.ts';
 export function campaignText(result: CampaignResult, paint: Paint, isVerbose = false): string {
   const checks = checksOf({ kind: 'campaign', result });
   const excused = excusedLines(checks, () => null, paint, isVerbose);
+  const cut = result.witnesses.find(({ id }) => id === CUT_BY_WITHIN)?.count ?? 0;
+  const beside = cut === 0 ? undefined : `${counted(cut, 'run was', 'runs were')} cut by within`;
   return framed(
-    { checks, facts: campaignFacts(result), excused, details: campaignLines(result, paint) },
+    { checks, facts: campaignFacts(result), excused, details: campaignLines(result, paint), beside },
     paint,
     isVerbose,
   );
@@ -40,6 +43,15 @@ export function campaignFacts(result: CampaignResult): readonly Fact[] {
     ...(corpus.length === 0 ? [] : [kept]),
     ['Scenarios', scenarios.join(', ')],
     ...unclaimedFacts(result.properties),
+    ...result.witnesses
+      .filter(({ id, count }) => id.startsWith(`${CUT_BY_WITHIN}: `) && count > 0)
+      .map(
+        ({ about, count }): Fact => [
+          'Warning',
+          `in ${counted(count, 'run')}, ${about}: finality verify shows the shortest`,
+          'always',
+        ],
+      ),
   ];
 }
 

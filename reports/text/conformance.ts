@@ -58,7 +58,7 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
   ];
   const caveat = caveats.length === 0 ? undefined : `but ${caveats.join(', and ')}`;
   const beside = isReplay ? REPLAYED[conclusionOf(checks)] : caveat;
-  return framed({ checks, facts, details, beside }, paint, isVerbose);
+  return framed({ checks, facts, hasAllFacts: party?.lines !== undefined, details, beside }, paint, isVerbose);
 }
 
 const isOfSink = ({ role }: ConformanceResult): boolean => role === 'sink' || role === 'hooks';

@@ -23,6 +23,7 @@ export function verificationText(result: VerificationResult, paint: Paint, isVer
     ...(result.closure === null ? ['whether it always closes was not judged'] : []),
     ...(result.deadlock !== undefined && result.failures.length === 0 ? ['there is a deadlock'] : []),
     ...(result.cutBy === undefined ? [] : [`some steps were cut by ${result.cutBy.join(' and ')}`]),
+    ...(result.beyondWithin ?? []).map(({ property }) => `one of those violates ${property}`),
   ];
   const beside = limits.join('; ') || undefined;
   const excuseOf = (id: string) => result.properties.find(({ property }) => property === id)?.excuse;
@@ -53,6 +54,10 @@ function factsOf(result: VerificationResult): readonly Fact[] {
     ...(result.seededRuns === undefined ? [] : [['Cross-check', `${grouped(result.seededRuns)} seeded runs`] as const]),
     ['Reductions', reductions.join(', ') || 'none'],
     ...(result.warnings ?? []).map((warning): Fact => ['Warning', warning]),
+    ...(result.beyondWithin ?? []).flatMap(({ property, schedule }): readonly Fact[] => [
+      ['Cut run', `this one violates ${property}:`],
+      ...schedule.map((step, index): Fact => ['Cut run', `${index + 1}. ${step}`]),
+    ]),
     ...deadlockFacts(result),
   ];
 }

@@ -2,6 +2,7 @@
 
 import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
+import { isOfXState } from '../../model/machine/written-parts.ts';
 import type { ClosedProtocol } from '../../model/protocol/closed-protocol.ts';
 import type { SagaPlan } from '../../model/saga/plan.ts';
 import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
@@ -21,7 +22,7 @@ import { scriptsOf } from './internals.ts';
 import { formOf, shortDigest } from './test-form.ts';
 
 /** The design with what follows from it, names, and a symmetry that the engine tests. */
-const LEFT_OUT = pathsLike('(name|names|charts|pieces|unchecked)', 'roles.*.(machine|durable|symmetric)');
+const LEFT_OUT = pathsLike('(name|names|charts|pieces|unchecked|spare)', 'roles.*.(machine|durable|symmetric)');
 
 type Entry = readonly [name: string, digest: string];
 
@@ -70,6 +71,23 @@ function ofRole(name: string, role: RoleDefinition, file: string): object {
   };
 }
 
+/** XState's own actions and guards stand for what they were given, since their code differs between its versions. */
+function asWritten(part: unknown): unknown {
+  if (Array.isArray(part)) return part.map(asWritten);
+  const members = Object.entries(Object(part));
+  const isBuiltIn = members.some(([name]) => isOfXState(part, name));
+  if (!isBuiltIn && (Object(part) !== part || Object.getPrototypeOf(part) !== Object.prototype)) return part;
+  const own = members.filter(([name]) => !isOfXState(part, name)).map(([name, value]) => [name, asWritten(value)]);
+  /** Only their names tell `and` from `or`, and a bundler may add digits to those. */
+  return [isBuiltIn ? Object(part).name.replace(/\d+$/, '') : '', Object.fromEntries(own)];
+}
+
+/** Unlike the machine of a role, an observer is a part of the test. */
+function ofObserver({ config, implementations }: RoleDefinition['machine']): unknown {
+  const { description: _, ...chart } = config;
+  return asWritten([chart, implementations.actions, implementations.guards]);
+}
+
 /** `isLossy`: whether messages are lost and repeated if the network does not say. */
 export function formOfDefinition(definition: SystemDefinition, file = '', isLossy = false): TestForm {
   const { roles, network: { order = 'none', capacity, ...network } = {}, faults = {}, within, properties } = definition;
@@ -83,6 +101,11 @@ export function formOfDefinition(definition: SystemDefinition, file = '', isLoss
     faults: Object.fromEntries(Object.entries(faults).filter(([, times]) => JSON.stringify(times) !== '{}')),
     ...(within && Object.fromEntries(entriesOf('within', within, file))),
     properties: named(Object.entries(properties), (entry) => entry, file),
+    observers: named(
+      Object.entries(definition.observers ?? {}),
+      ([name, machine]) => [name, ofObserver(machine)],
+      file,
+    ),
   };
   return formOf(members, LEFT_OUT);
 }

@@ -1,4 +1,4 @@
-/** Checks a recorded log against the machines of a system. */
+/** Checks recorded logs against the machines, observers and properties of a system. */
 
 import { MAXIMUM_LINE } from '../../io/lines.ts';
 import { MAX_NESTING } from '../../io/values.ts';
@@ -6,7 +6,8 @@ import { JsonLines } from '../../model/files/json-lines.ts';
 import { parsed } from '../../model/input.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { LogCheck } from '../../sims/party/log-check.ts';
-import { badInput, orThrow } from '../input-error.ts';
+import { formOfDefinition } from '../fingerprints/system-form.ts';
+import { badInput, orThrow, usageError } from '../input-error.ts';
 import { withoutSecrets } from '../inputs/recorded.ts';
 import { streamInto } from '../inputs/stream.ts';
 import { type SystemOptions, systemGiven, testedRoleOf } from '../inputs/tested-role.ts';
@@ -24,26 +25,73 @@ type OfTraces = 'draft' | 'trust' | 'require' | 'rogueCoordinator';
 export interface PartyLogOptions
   extends Omit<CheckOptions, OfTraces>,
     Required<Pick<SystemOptions, 'system'>>,
-    Pick<SystemOptions, 'set'> {}
+    Pick<SystemOptions, 'set'> {
+  /** The run is over, and each log has all that its party has done. */
+  readonly complete?: boolean;
+}
 
-export async function checkPartyLog(log: TraceInput, options: PartyLogOptions): Promise<Outcome<ConformanceResult>> {
-  const path = isPath(log) ? pathOf(log) : undefined;
-  refuseOverwriting(path, options);
+interface NamedLog {
+  readonly log: TraceInput;
+  readonly name: string;
+}
+
+/** Several logs of one run are given as `{ logs }`, since a list is the lines of one. */
+export async function checkPartyLog(
+  log: TraceInput | { readonly logs: readonly TraceInput[] },
+  options: PartyLogOptions,
+): Promise<Outcome<ConformanceResult>> {
+  const all = typeof log === 'object' && 'logs' in log ? log.logs : [log];
+  const paths = all.flatMap((each) => (isPath(each) ? pathOf(each) : []));
+  if (all.length === 0 || new Set(all).size < all.length) throw usageError('give at least one log, and each only once');
+  for (const path of [undefined, ...paths]) refuseOverwriting(path, options);
   const system = systemGiven(options);
-  const name = path ?? options.name ?? 'the log';
-  const result = await withoutSecrets(concealing([], process.env), () => resultOfLog(log, name, system));
-  const plan = { role: PARTY.name, target: name, suite: PARTY.suite, level: 'MUST', system: system.name };
-  const files = [...(path === undefined ? [] : [path]), ...system.files];
-  const run = openRun(headerOf('conformance', files, plan, null, path === undefined ? 'unknown' : 'files'), options);
+  const nameOf = (index: number): string => (all.length === 1 ? (options.name ?? 'the log') : `log ${index + 1}`);
+  const logs = all.map((each, index) => ({ log: each, name: isPath(each) ? pathOf(each) : nameOf(index) }));
+  const complete = options.complete === true;
+  const result = await withoutSecrets(concealing([], process.env), () => resultOfLogs(logs, system, complete));
+  const asked = complete && { effort: { with: ['--complete'] } };
+  const plan = {
+    role: PARTY.name,
+    target: nameOfAll(logs),
+    suite: PARTY.suite,
+    level: 'MUST',
+    system: system.name,
+    ...asked,
+  };
+  const header = headerOf(
+    'conformance',
+    [...paths, ...system.files],
+    plan,
+    null,
+    paths.length < all.length ? 'unknown' : 'files',
+  );
+  const run = openRun({ ...header, test: formOfDefinition(system.definition, system.name) }, options);
   return finishTest(run, { result, schedules: [] }, options);
 }
 
-async function resultOfLog(
-  log: TraceInput,
-  name: string,
+const MAX_NAMED = 4;
+
+function nameOfAll(logs: readonly NamedLog[]): string {
+  const names = logs.slice(0, MAX_NAMED).map(({ name }) => name);
+  return `${names.join(', ')}${logs.length > MAX_NAMED ? ` and ${logs.length - MAX_NAMED} more` : ''}`;
+}
+
+async function resultOfLogs(
+  logs: readonly NamedLog[],
   system: ReturnType<typeof systemGiven>,
+  isComplete: boolean,
 ): Promise<ConformanceResult> {
   const check = new LogCheck(system.definition);
+  for (const each of logs) {
+    if (logs.length > 1) check.beginFile(each.name);
+    await readInto(check, each);
+  }
+  const readFields = (role: string) => testedRoleOf(system, role).readFields();
+  const names = logs.length > 1 ? logs.map(({ name }) => name) : undefined;
+  return PARTY.resultOfLog(check, { name: nameOfAll(logs), logs: names, isComplete, system: system.name, readFields });
+}
+
+async function readInto(check: LogCheck, { log, name }: NamedLog): Promise<void> {
   /** A log has what a program may say on the wire, which is more than a document may have. */
   const lines = new JsonLines(MAXIMUM_LINE, { nesting: MAX_NESTING, characters: 'any' });
   const write = (chunk: Uint8Array) => {
@@ -54,6 +102,4 @@ async function resultOfLog(
   for (const line of lines.end()) check.read(line);
   if (check.records === 0 && check.gap !== undefined)
     throw badInput(`${name} is no log of a party: ${check.gap}`, 'see "Logs" in docs/party-contract.md');
-  const readFields = (role: string) => testedRoleOf(system, role).readFields();
-  return PARTY.resultOfLog(check, { name, system: system.name, readFields });
 }

@@ -17,7 +17,7 @@ import {
 } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
-import { provableProtocol } from '../../sims/systems/protocol/provable.ts';
+import { provableProtocol, provingProtocol } from '../../sims/systems/protocol/provable.ts';
 import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
@@ -81,8 +81,9 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
   const effort = { atLeast: { [SEEDED_RUNS]: runs }, with: faults };
   const plan = { draft: provable.system.name, subject: provable.subject, effort };
   const run = openRun({ ...headerOf('proof', files, plan), test }, options);
+  const { system } = provable;
   const { value, seconds } = await inSlices(
-    proving(provable, mostViews, runs),
+    system instanceof ProtocolSystem ? provingProtocol(system, mostViews, runs) : proving(provable, mostViews, runs),
     ({ phase = 'search for a counterexample', states }) => `${phase}: ${states} so far`,
     options,
   );

@@ -4,6 +4,7 @@ import { SystemRefused } from '../../model/system/model.ts';
 import type { CampaignResult } from '../../properties/results/result.ts';
 import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
 import { OpenSystem } from '../../sims/generic-engine/system.ts';
+import { vacuityWarnings } from '../../sims/generic-engine/vacuity.ts';
 import { journaled } from '../../sims/run/block-journal.ts';
 import { type FailingRun, scenarioOf } from '../../sims/run/campaign.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
@@ -37,6 +38,7 @@ export const SIMULATE_DEFAULTS = { runs: '20000', seed: '1', faults: 'main', min
 
 /** Small enough for a kill, a budget or a shard to cost little. */
 const BLOCK_RUNS = 2_000;
+const MIN_RUNS_FOR_VACUITY = 1_000;
 
 export interface TraceOptions extends SettingOptions {
   readonly draft?: DraftInput;
@@ -178,12 +180,17 @@ export async function runCampaign(
     });
   });
   if (idle !== undefined && !interrupted) notice(`note: ${idle}`);
-  const { model } = system instanceof OpenSystem ? system.compiled : {};
+  const { model, tables } = system instanceof OpenSystem ? system.compiled : {};
   for (const warning of model?.warnings?.() ?? []) notice(`warning: ${warning}`);
   const blindSpot = found.length === 0 ? model?.blindSpot?.() : undefined;
   const certain = blindSpot && model?.blindSpot?.(true);
   if (certain !== undefined) throw new SystemRefused(certain);
   if (blindSpot !== undefined) notice(`warning: in these runs ${blindSpot}`);
+  /** A few runs reach too few states, and a campaign whose blocks all come from records has reached none here. */
+  const hasManyStates =
+    tables !== undefined && result.runs >= MIN_RUNS_FOR_VACUITY && tables.rows.length > tables.parties.length;
+  if (hasManyStates && found.length === 0)
+    for (const warning of vacuityWarnings(tables).values()) notice(`warning: after these runs ${warning}`);
   if (interrupted) notice(`interrupted: what is printed covers ${result.runs} of ${result.requested} runs`);
   const report = { kind: 'campaign', result, interrupted } as const;
   const failures = found.map(({ failure }) => failure);

@@ -279,6 +279,7 @@ function openSearch(
       crossCheckRuns,
       deadlock: deadlock ? 'fails' : 'warns',
       namesIdleHandlers: true,
+      triesMadeUpStates: true,
     }),
   };
 }
@@ -296,7 +297,6 @@ function protocolSearch(
   return {
     plan: { draft: system.name, settings },
     test: formOfSystem(system),
-    unchecked: system.sent.protocol.unchecked,
     slices: verifyingProtocol(system, settings),
   };
 }

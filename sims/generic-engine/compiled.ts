@@ -42,7 +42,7 @@ export class CompiledModel {
 
   /** The ways to split the parties in two, each as the bits of those that are cut off from the first. */
   partitions(): readonly number[] {
-    const { parties } = this.model;
+    const parties = this.tables.actors;
     const hosts = parties.flatMap(({ id, host }) => (host === undefined ? [id] : []));
     const bitsOf = (ids: readonly string[]): number =>
       parties.reduce((bits, { id, host = id }, party) => (ids.includes(host) ? bits | (1 << party) : bits), 0);

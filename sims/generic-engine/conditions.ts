@@ -66,7 +66,7 @@ export class CachedCondition {
     this.onAnswer = onAnswer;
     const { roles } = this;
     for (const [each, { role }] of tables.parties.entries()) roles.set(role, [...(roles.get(role) ?? []), each]);
-    this.world = new Proxy(Object.fromEntries([...roles.keys()].map((role) => [role, []])), {
+    this.world = new Proxy(Object.fromEntries(tables.actors.map(({ role }) => [role, []])), {
       get: (_, role) => {
         if (typeof role === 'symbol') return undefined;
         const parties = roles.get(role);
@@ -208,6 +208,8 @@ export interface CachedClaim {
   readonly from: CachedCondition | undefined;
   /** Its deadline in ms. */
   readonly within: number | undefined;
+  /** The observer that must be told an event for the claim to be exercised. */
+  readonly exercisedBy: number | undefined;
 }
 
 /** All conditions of a model. */
@@ -216,6 +218,8 @@ export class Conditions {
   readonly claims: readonly CachedClaim[];
   /** By the place of the happening. */
   readonly when: readonly (CachedCondition | undefined)[];
+  /** By claim: a copy of its condition, whose symmetry is not tested. */
+  private outside: readonly (CachedCondition | undefined)[] | undefined;
 
   constructor(tables: Tables, monitors: number, onAnswer?: ConstructorParameters<typeof CachedCondition>[3]) {
     const { within, claims, happenings } = tables.model;
@@ -236,8 +240,22 @@ export class Conditions {
       kind: claim.kind,
       within: claim.kind === 'leadsTo' ? claim.within : undefined,
       place: monitors + index,
+      exercisedBy: claim.needsEvent === true ? tables.party(claim.observer as string) : undefined,
       holds: cached(`the property ${claim.id}`, claim.holds),
       from: claim.kind === 'leadsTo' ? cached(`the property ${claim.id}`, claim.from) : undefined,
     }));
+  }
+
+  /** The invariants that are false in a state outside `within`. One that throws there need not work there. */
+  violatedOutside(standings: Standings): readonly CachedClaim[] {
+    this.outside ??= this.claims.map(({ kind, holds }) => (kind === 'always' ? holds.fresh() : undefined));
+    return this.claims.filter((_, index) => {
+      try {
+        return this.outside?.[index]?.holds(standings) === false;
+      } catch (error) {
+        if (error instanceof SystemRefused) return false;
+        throw error;
+      }
+    });
   }
 }

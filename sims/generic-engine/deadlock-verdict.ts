@@ -77,7 +77,7 @@ export function* checkingDeadlocks(search: Search, isRequired: boolean, limits: 
 }
 
 const rolesWithoutEnds = ({ compiled }: OpenSystem): readonly string[] => [
-  ...new Set(compiled.model.parties.flatMap(({ role, ends }) => (ends?.isKnown === true ? [] : role))),
+  ...new Set(compiled.tables.actors.flatMap(({ role, ends }) => (ends?.isKnown === true ? [] : role))),
 ];
 
 export function deadlockVerdict(system: OpenSystem, { found, incomplete }: DeadlockCheck): Judged {

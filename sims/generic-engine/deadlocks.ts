@@ -117,7 +117,8 @@ export class EndStates {
     if (when !== undefined && !when.holds(this.space.standingsOf(state, 0, this.standings))) return false;
     if (changesItsParty(move, state[step.party] as number)) return true;
     const isDelivery = step.kind === 'deliver';
-    return outcome?.ops.some(({ kind, what }) => kind !== SEND || this.isNews(what, state, isDelivery)) === true;
+    const ops = outcome?.ops.filter((op) => !this.space.compiled.tables.tellsObserver(op)) ?? [];
+    return ops.some(({ kind, what }) => kind !== SEND || this.isNews(what, state, isDelivery));
   }
 
   /** Where messages stay for ever in place of being repeated, the response to one of them may have been sent before. */

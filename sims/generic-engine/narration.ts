@@ -1,7 +1,7 @@
 /** The lines of a trace: what parties say themselves, and what the engine says of the others. A line is a place in `Tables.said`. */
 import type { Observation, ObservationOf } from '../../model/observation.ts';
 import { dataText, eventText } from '../../model/system/data.ts';
-import type { Said } from '../../model/system/model.ts';
+import type { Said, StateView } from '../../model/system/model.ts';
 import { eventWords, timerWords } from '../../properties/event-words.ts';
 import { Memo } from '../../properties/int-tables.ts';
 import type { Recorder } from '../run/recorder.ts';
@@ -31,9 +31,37 @@ export class Narration {
     this.children = children;
   }
 
-  step(row: Row, by: number): number {
+  /** `standings`: with the observers as they are before the step. */
+  step(row: Row, by: number, standings: Standings): number {
     if (this.tables.parties[row.party]?.speaks === true) return SILENCE;
-    return this.lines.of(row.number, by, 0, () => this.stepLine(row, by));
+    const line = this.lines.of(row.number, by, 0, () => this.stepLine(row, by));
+    const { tables } = this;
+    if (tables.actors.length === tables.parties.length) return line;
+    return row.ops
+      .filter((op) => tables.tellsObserver(op))
+      .map(({ what }) => tables.messages.at(what))
+      .map(({ to, event }) => tables.row(to, (standings[to] as number) >> 1, event))
+      .filter(({ isIgnored }) => !isIgnored)
+      .reduce((soFar, observed) => this.withObserver(soFar, row.party, observed), line);
+  }
+
+  /** The line of a party's step, and beside it what that changes in an observer. */
+  private withObserver(line: number, party: number, observed: Row): number {
+    return this.lines.of(line, observed.number, 3, () => {
+      const { isDetail: _, text, ...body } = this.tables.said.at(line).body as Stepped;
+      const leadLength = this.leadLengths.get(line);
+      const beside = `[${this.tables.idOf(observed.party)}: ${this.changesOf(observed)}]`;
+      const longer = this.line(party, {
+        ...body,
+        text: `${text}${leadLength === undefined ? AFTER_LEAD : ' '}${beside}`,
+      });
+      this.leadLengths.set(longer, leadLength ?? text.length);
+      return longer;
+    });
+  }
+
+  private changesOf({ party, state, next }: Row): string {
+    return changesText(this.tables.view(party, state << 1), this.tables.view(party, next << 1));
   }
 
   networkFault(message: number, fault: 'lost' | 'repeated'): number {
@@ -113,17 +141,7 @@ export class Narration {
   private stepLine(row: Row, by: number): number {
     const { tables } = this;
     const event = tables.events.at(row.event);
-    const [before, after] = [tables.view(row.party, row.state << 1), tables.view(row.party, row.next << 1)];
-    const changes = Object.keys(after.context)
-      .sort()
-      .flatMap((field) => {
-        const now = dataText(after.context[field]);
-        return field in before.context && now === dataText(before.context[field]) ? [] : [`${field} = ${now}`];
-      });
-    const follows = [
-      [...(after.name === before.name ? [] : [`now ${after.name}`]), ...changes].join(', '),
-      ...this.sendsOf(row),
-    ].filter((each) => each !== '');
+    const follows = [this.changesOf(row), ...this.sendsOf(row)].filter((each) => each !== '');
     const [kind, begun] = this.leadOf(row, by);
     const [step, lead] =
       row.number < 0 ? (['crash', `${begun}, and CRASHES inside that step`] as const) : [kind, begun];
@@ -161,7 +179,7 @@ export class Narration {
   private sendsOf({ ops }: Row): readonly string[] {
     const { tables } = this;
     const receivers = new Map<number, string[]>();
-    for (const { kind, what } of ops) {
+    for (const { kind, what } of ops.filter((op) => !tables.tellsObserver(op))) {
       if (kind !== SEND && kind !== CALL) continue;
       const { to, event } = tables.messages.at(what);
       receivers.set(event, [...(receivers.get(event) ?? []), tables.idOf(to)]);
@@ -179,10 +197,23 @@ export class Narration {
   }
 }
 
+type Shown = Pick<StateView, 'name' | 'context'>;
+
+/** `now waiting, votes = 2` */
+export function changesText(before: Shown, after: Shown): string {
+  const changes = Object.keys(after.context)
+    .sort()
+    .flatMap((field) => {
+      const now = dataText(after.context[field]);
+      return field in before.context && now === dataText(before.context[field]) ? [] : [`${field} = ${now}`];
+    });
+  return [...(after.name === before.name ? [] : [`now ${after.name}`]), ...changes].join(', ');
+}
+
 /** `a, b | c` */
-export function sidesText({ parties }: Tables, apart: number): string {
+export function sidesText({ actors }: Tables, apart: number): string {
   const side = (bit: number): string =>
-    parties
+    actors
       .flatMap(({ id, host }, party) => (host === undefined && (((apart >>> party) ^ apart) & 1) === bit ? id : []))
       .join(', ');
   return `${side(0)} | ${side(1)}`;

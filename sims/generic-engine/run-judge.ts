@@ -47,13 +47,18 @@ export class RunJudge extends RunVerdicts {
     this.add(hash, monitors.step(this.memory, 0, line));
   }
 
+  noteTold(observer: number): void {
+    for (const [index, { exercisedBy }] of this.compiled.conditions.claims.entries())
+      if (exercisedBy === observer) this.progress[index] = TRIED;
+  }
+
   look(standings: Standings, at: number): void {
     const { progress } = this;
     const { claims } = this.compiled.conditions;
     for (let index = 0; index < claims.length; index++) {
       const claim = claims[index] as CachedClaim;
       if (claim.kind === 'always') {
-        progress[index] = TRIED;
+        if (claim.exercisedBy === undefined) progress[index] = TRIED;
         if (this.violatedAt[claim.place] === -1 && !claim.holds.holds(standings)) this.breach(claim, standings, at);
       } else if (claim.from === undefined) {
         if (progress[index] === UNTRIED && claim.holds.holds(standings)) progress[index] = TRIED;

@@ -51,6 +51,8 @@ export class Search {
   readonly visited: Visited;
   /** By the place of the property. For `sometimes`, the first state in which it holds. */
   readonly found = new Map<number, Breach>();
+  /** The first state from which a step that `within` cuts violates the claim. */
+  readonly foundOutside = new Map<CachedClaim, number>();
   ended: Ended = 'complete';
   edges = 0;
   changingEdges = 0;
@@ -217,7 +219,7 @@ export class Search {
     let changed = 0;
     for (let each = 0; each < count; each++) {
       if (isCalm && (steps[each] as Step).isFault) results[each] = CUT;
-      if (results[each] === CUT) this.cuts++;
+      if (results[each] === CUT) this.noteCut(each);
       if (results[each] !== CHANGED || this.isCovered(states, each * width)) continue;
       symmetry?.sort(states, each * width);
       places[changed++] = each;
@@ -240,6 +242,12 @@ export class Search {
     if (this.options.keepsEdges === true) this.keepEdges(firstState);
     this.edges += count;
     this.changingEdges += changed;
+  }
+
+  private noteCut(successor: number): void {
+    this.cuts++;
+    for (const claim of this.space.violatedOutside(successor))
+      if (!this.foundOutside.has(claim)) this.foundOutside.set(claim, this.sources[successor] as number);
   }
 
   /** Whether the same state was found with a zone that includes this one. That keeps what is reached, but not the cycles. */

@@ -63,7 +63,7 @@ export class OpenSimulator implements Simulation {
     this.counters = new Counters(compiled.properties.length);
     this.partitions = model.network.partitions > 0 ? compiled.partitions() : [];
     const network = this.partitions.length > 0 ? ['the network'] : [];
-    this.sites = [...model.parties.flatMap(({ id }) => [id, `to ${id}`]), 'inside a step', ...network];
+    this.sites = [...tables.actors.flatMap(({ id }) => [id, `to ${id}`]), 'inside a step', ...network];
     this.standings = new Int32Array(model.parties.length);
     this.network = new RunNetwork(tables, this.standings, (entry, cause) =>
       this.push(
@@ -129,7 +129,7 @@ export class OpenSimulator implements Simulation {
       for (const [index, { party }] of this.faults.entries())
         if (clock.strikes(party * 2, 'mishap')) this.push(1 + choices.pick(party * 2, 8) * SPREAD, FAULT, index);
     const begun = this.cause;
-    for (let party = 0; party < this.standings.length; party++) {
+    for (let party = 0; party < tables.actors.length; party++) {
       this.cause = begun;
       this.step(party, START, BY_ITSELF);
     }
@@ -142,7 +142,7 @@ export class OpenSimulator implements Simulation {
   /** Judges the state. Then every possible fault may strike, which is a step too. */
   private lookAndStrike(): void {
     const { countdowns, faults, clock } = this;
-    this.isOutside ||= this.compiled.conditions.within?.holds(this.standings) === false;
+    if (!this.isOutside && this.compiled.conditions.within?.holds(this.standings) === false) this.leaveWithin();
     if (this.isOutside) return;
     this.judge.look(this.standings, clock.now);
     if (!this.scenario.whereEnabled || !clock.isInFaultWindow) return;
@@ -233,9 +233,9 @@ export class OpenSimulator implements Simulation {
     const { tables, standings } = this;
     const whole = tables.row(party, (standings[party] as number) >> 1, event);
     const tear =
-      whole.torn.length === 0 ? undefined : tearOf(whole, this.crashesOf(party), this.clock, standings.length * 2);
+      whole.torn.length === 0 ? undefined : tearOf(whole, this.crashesOf(party), this.clock, tables.actors.length * 2);
     const row = tear?.row ?? whole;
-    this.say(this.compiled.narration.step(row, by));
+    this.say(this.compiled.narration.step(row, by, standings));
     if (row.isIgnored) return;
     this.clock.taken++;
     standings[party] = row.next << 1;
@@ -246,7 +246,8 @@ export class OpenSimulator implements Simulation {
       else if (kind !== CALL) this.say(what);
       else {
         const call = tables.messages.at(what);
-        if (((standings[call.to] as number) & 1) === 0) this.step(call.to, call.event, BY_MESSAGE);
+        if (tables.isObserver(call.to)) this.tell(call.to, call.event);
+        else if (((standings[call.to] as number) & 1) === 0) this.step(call.to, call.event, BY_MESSAGE);
       }
     }
     if (row.fails) this.timers.stopAll(party);
@@ -254,6 +255,21 @@ export class OpenSimulator implements Simulation {
     if (tear === undefined) return;
     this.strike(tear.crash.fault, NETWORK_FAULTS.length + tear.crash.fault);
     this.goDown(party, tear.crash.what);
+  }
+
+  /** That is no step of the run, so a seed gives the same run with and without observers. */
+  private tell(observer: number, event: number): void {
+    const { standings } = this;
+    standings[observer] = this.tables.row(observer, (standings[observer] as number) >> 1, event).next << 1;
+    this.judge.noteTold(observer);
+  }
+
+  private leaveWithin(): void {
+    const { outside } = this.counters;
+    this.isOutside = true;
+    outside.runs++;
+    for (const { id, place } of this.compiled.conditions.violatedOutside(this.standings))
+      if (this.violatedAt[place] === -1) outside.violations.set(id, (outside.violations.get(id) ?? 0) + 1);
   }
 
   private crashesOf(party: number): readonly Possible[] {

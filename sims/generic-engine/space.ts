@@ -97,6 +97,8 @@ export class Space {
   /** Equal messages are counted, up to the capacity of the network. */
   readonly isBounded: boolean;
   private readonly effects = new Set<Effect>();
+  /** By successor: `within` has cut it. */
+  private readonly isOutside: boolean[] = [];
   private readonly now: Standings;
   private readonly next: Standings;
   /** Of the step that is being taken. */
@@ -137,7 +139,9 @@ export class Space {
     const splits = this.splits < 0 ? [] : compiled.partitions();
     /** A renaming may put the first party on the other side, so then both orders of the sides are needed. */
     const isMoved = isSymmetric && model.symmetric.flat().some((each) => each.parties.includes(tables.idOf(0)));
-    this.partitions = isMoved ? [...splits, ...splits.map((apart) => apart ^ (-1 >>> (32 - this.parties)))] : splits;
+    this.partitions = isMoved
+      ? [...splits, ...splits.map((apart) => apart ^ (-1 >>> (32 - tables.actors.length)))]
+      : splits;
     this.conditions = new Conditions(
       tables,
       judging.properties.length,
@@ -161,7 +165,7 @@ export class Space {
     this.count = 0;
     const at = this.open(new Int32Array(this.width));
     for (const said of this.compiled.judging.prologue) this.say(at, this.tables.saying(said));
-    for (let party = 0; party < this.parties; party++)
+    for (let party = 0; party < this.tables.actors.length; party++)
       this.apply(at, party, this.moves.call(party, this.states[at + party] as number, START), BY_ITSELF);
     this.advance(at, undefined, undefined);
     return { state: this.states.slice(at, at + this.width), violated: this.broken };
@@ -173,6 +177,12 @@ export class Space {
     for (let party = 0; party < into.length; party++)
       into[party] = (standings[party] as number[])[states[at + party] as number] as number;
     return into;
+  }
+
+  /** The invariants that are false in a successor which `within` has cut. */
+  violatedOutside(successor: number): readonly CachedClaim[] {
+    if (this.isOutside[successor] !== true) return [];
+    return this.conditions.violatedOutside(this.standingsOf(this.states, successor * this.width));
   }
 
   inboxOf(state: Int32Array, party: number): Inbox {
@@ -316,6 +326,7 @@ export class Space {
     if (this.isWaiting) this.full++;
     const within = this.ignoresBounds ? undefined : this.conditions.within;
     const isCut = this.isWaiting || (same < width && within?.holds(this.standingsOf(states, at)) === false);
+    if (within !== undefined) this.isOutside[count] = isCut && !this.isWaiting;
     this.steps[count] = step;
     this.results[count] = isCut ? CUT : same === width ? SAME : CHANGED;
     if (this.monitors.width > 0 || this.zone >= 0) this.violated[count] = isCut ? NO_PROPERTIES : this.broken;
@@ -326,9 +337,9 @@ export class Space {
     const { states, nodes } = this;
     states[at + party] = node;
     if (crowd >= this.capacity && !this.ignoresBounds) this.isWaiting = true;
-    if (this.witness !== undefined && row !== undefined) {
+    if (this.witness !== undefined && row !== undefined && !this.tables.isObserver(party)) {
       this.witness.took?.(row);
-      this.say(at, this.compiled.narration.step(row, by));
+      this.say(at, this.compiled.narration.step(row, by, this.standingsOf(states, at)));
     }
     for (let index = 0; index < ops.length; index++) {
       const op = ops[index] as Op;

@@ -77,8 +77,20 @@ export class SymmetryChecks {
       ops: ops.map((op) => swap.op(op)),
     });
     const expected = renamedEffect(row);
-    if (image.isIgnored !== row.isIgnored || image.next !== expected.next || !haveSameOutputs(image, expected))
+    if (image.isIgnored !== row.isIgnored || image.next !== expected.next || !haveSameOutputs(image, expected)) {
+      const unobserved = ({ next, ops }: Effect): Effect => ({
+        next,
+        ops: ops.filter((op) => !tables.tellsObserver(op)),
+      });
+      const isAlike = image.isIgnored === row.isIgnored && image.next === expected.next;
+      if (tables.isObserver(party))
+        throw new PartlySymmetric(difference(swap, `${tables.idOf(party)} does something else`));
+      if (isAlike && haveSameOutputs(unobserved(image), unobserved(expected)))
+        throw new PartlySymmetric(
+          difference(swap, `${this.stepText(party, state, event)} is observed in another order`),
+        );
       throw new SystemRefused(refusal(swap, `${this.stepText(party, state, event)} does something else`));
+    }
     const isTorn = row.torn.length + image.torn.length > 0;
     if (!isTorn && (row.ops.length < 2 || !this.hasOrderThatCounts(row))) return;
     const textsOf = (whole: Effect, torn: readonly Effect[]): string =>

@@ -5,14 +5,15 @@ import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import { type Parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { SystemDefinition } from '../../model/system/definition.ts';
-import { type Model, OrderMatters, SystemRefused } from '../../model/system/model.ts';
+import { type Claim, type Model, OrderMatters, SystemRefused } from '../../model/system/model.ts';
 import { type Judgement, judgementFor, type Property } from '../../properties/property.ts';
+import { CUT_BY_WITHIN, type WitnessCount } from '../../properties/results/campaign-result.ts';
 import { finished } from '../model-checker/slices.ts';
 import { keepInThread } from '../run/in-thread.ts';
 import type { SystemKind } from '../run/kind.ts';
 import { PlainSystem } from '../run/plain-system.ts';
 import type { Recorder } from '../run/recorder.ts';
-import type { CampaignFault, System } from '../system.ts';
+import type { CampaignFault, Counters, System } from '../system.ts';
 import { CompiledModel } from './compiled.ts';
 import { campaignFaults } from './faults.ts';
 import type { Judging } from './judging.ts';
@@ -121,7 +122,21 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
   }
 
   size(): readonly [number] {
-    return [this.compiled.model.parties.length];
+    return [this.compiled.tables.actors.length];
+  }
+
+  override witnesses({ outside }: Counters): readonly WitnessCount[] {
+    const { within, claims } = this.compiled.model;
+    if (within === undefined) return [];
+    const violationsOf = ({ id }: Claim): WitnessCount => ({
+      id: `${CUT_BY_WITHIN}: ${id}`,
+      about: `${id} is violated in a state that \`within\` cuts`,
+      count: outside.violations.get(id) ?? 0,
+    });
+    return [
+      { id: CUT_BY_WITHIN, about: 'a run is cut by `within`', count: outside.runs },
+      ...claims.filter(({ kind }) => kind === 'always').map(violationsOf),
+    ];
   }
 
   nameOf(): string {

@@ -95,6 +95,8 @@ export class Numbered<Value> {
 export class Tables {
   readonly model: Model;
   readonly parties: readonly Party[];
+  /** The parties without the observers, under the same numbers. */
+  readonly actors: readonly Party[];
   readonly events = new Numbered<PartyEvent>();
   readonly messages = new Numbered<Message>();
   readonly timers = new Numbered<Timer>();
@@ -121,6 +123,7 @@ export class Tables {
   constructor(model: Model) {
     this.model = model;
     this.parties = model.parties;
+    this.actors = model.parties.filter(({ isObserver }) => isObserver !== true);
     this.ids = new Map(model.parties.map(({ id }, party) => [id, party]));
     this.states = model.parties.map(() => new Numbered());
     this.views = model.parties.map(() => []);
@@ -138,6 +141,19 @@ export class Tables {
 
   idOf(party: number): string {
     return (this.parties[party] as Party).id;
+  }
+
+  isObserver(party: number): boolean {
+    return party >= this.actors.length;
+  }
+
+  tellsObserver({ kind, what }: Op): boolean {
+    return kind === CALL && this.isObserver(this.messages.at(what).to);
+  }
+
+  /** What the reactions so far send to a party. */
+  eventsTo(party: number): readonly PartyEvent[] {
+    return this.messages.all.filter(({ to }) => to === party).map(({ event }) => this.events.at(event));
   }
 
   event(event: PartyEvent): number {

@@ -10,6 +10,8 @@ import { NO_MONITORS } from './system.ts';
 export interface Unreached {
   /** The mistakes that keep a handler from ever being checked. They make the run inconclusive. */
   readonly unchecked: readonly string[];
+  /** The handlers that those are about. */
+  readonly mistaken: readonly IdleHandler[];
   readonly warnings: readonly string[];
 }
 
@@ -64,6 +66,7 @@ export function unreachedIn({ model, tables }: CompiledModel): Unreached {
   const faults = faultsReaching(model, others);
   const reachedBy = (fault: string | undefined) => others.filter((each) => faults.get(each) === fault);
   return {
+    mistaken,
     unchecked: [...new Set(mistaken.flatMap(({ mistake }) => mistake ?? []))],
     warnings: [...new Set(others.map((each) => faults.get(each)))].map((fault) => warningOf(reachedBy(fault), fault)),
   };

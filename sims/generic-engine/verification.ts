@@ -1,11 +1,13 @@
 /** Every schedule of a model: one search for safety, and one that keeps its graph for liveness. */
 
-import { GrowsWithoutEnd, PartlySymmetric, SystemRefused } from '../../model/system/model.ts';
+import { harmlessText } from '../../model/machine/unreachable.ts';
+import { GrowsWithoutEnd, type IdleHandler, PartlySymmetric, SystemRefused } from '../../model/system/model.ts';
 import type { Property } from '../../properties/property.ts';
 import { hasProperty, propertySet } from '../../properties/property-set.ts';
 import type { MachineCoverage, VerificationResult } from '../../properties/results/result.ts';
 import type { Slices } from '../model-checker/slices.ts';
-import { boundedBecause, type Verified } from '../model-checker/verified.ts';
+import { allHold, boundedBecause, type Verified } from '../model-checker/verified.ts';
+import { beyondWithinWarning, runsBeyondWithin } from './beyond-within.ts';
 import { MAX_HOSTS_FOR_ALL_SPLITS } from './compiled.ts';
 import { counterexampleOf, walkToBreach } from './counterexamples.ts';
 import { crossChecking } from './cross-check.ts';
@@ -20,8 +22,9 @@ import { lacksRoom } from './hidden.ts';
 import { type Judged, type Liveness, livenessOf, NEVER_ARISES } from './liveness-verdicts.ts';
 import { type Limits, Search } from './search.ts';
 import { Space } from './space.ts';
-import type { OpenSystem } from './system.ts';
+import { OpenSystem } from './system.ts';
 import { unreachedIn } from './unreached.ts';
+import { vacuityWarnings } from './vacuity.ts';
 import { Walk } from './walk.ts';
 
 export interface OpenVerificationOptions extends Limits {
@@ -38,6 +41,8 @@ export interface OpenVerificationOptions extends Limits {
   readonly deadlock?: 'warns' | 'fails';
   /** Whether a search that finds no violation reports the handlers that it has never triggered. */
   readonly namesIdleHandlers?: boolean;
+  /** Whether it then also asks if each `always` could have failed. */
+  readonly triesMadeUpStates?: boolean;
 }
 
 const AMPLE_STATES = 1_000_000;
@@ -181,10 +186,16 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
   const found = verdicts.flatMap(({ counterexample }) => counterexample ?? []);
   const isWhole = search.ended === 'complete' && !search.isWrong && found.length === 0 && !interrupted;
   const unreached = options.namesIdleHandlers === true && isWhole ? unreachedIn(system.compiled) : undefined;
+  const beyondWithin = runsBeyondWithin(search);
+  /** These come first, since a made-up state may make a condition ask for what no run does. */
+  const ofModel = model.warnings?.() ?? [];
+  const vacuous = options.triesMadeUpStates === true && isWhole ? vacuityWarnings(system.compiled.tables) : undefined;
   const warnings = [
-    ...(model.warnings?.() ?? []),
+    ...ofModel,
+    ...(vacuous?.values() ?? []),
     ...(unreached?.warnings ?? []),
     ...(deadlocks === undefined ? [] : deadlockWarnings(system, deadlocks, isDeadlockRequired)),
+    ...beyondWithin.map(beyondWithinWarning),
   ];
   const result: VerificationResult = {
     draft: system.name,
@@ -218,11 +229,46 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
     coverage: coverageOf(system),
     failures: found.map(({ summary }) => summary),
     ...(cutBy.length > 0 && { cutBy }),
+    ...(beyondWithin.length > 0 && { beyondWithin }),
     ...(warnings.length > 0 && { warnings }),
     ...(unreached !== undefined && unreached.unchecked.length > 0 && { unchecked: unreached.unchecked }),
     ...(deadlocks?.found && { deadlock: { waiting: deadlocks.found.waiting, schedule: deadlocks.found.schedule } }),
   };
-  return { result, traces: found.map(({ trace }) => trace), walks: found.map(({ saved }) => saved), interrupted };
+  const verified = {
+    result,
+    traces: found.map(({ trace }) => trace),
+    walks: found.map(({ saved }) => saved),
+    interrupted,
+    vacuous,
+  };
+  const spare = unreached?.mistaken ?? [];
+  return spare.length > 0 && allHold(verified) ? yield* withSpareHandlers(system, verified, spare, options) : verified;
+}
+
+/** Handlers whose events never come are harmless if all properties also hold when those may come at any time. */
+function* withSpareHandlers(
+  system: OpenSystem,
+  first: Verified,
+  spare: readonly IdleHandler[],
+  options: OpenVerificationOptions,
+): Slices<Verified> {
+  const model = system.compiled.model.withEventsOf?.(spare);
+  if (model === undefined) return first;
+  try {
+    const plain = { ...options, namesIdleHandlers: false, triesMadeUpStates: false, crossCheckRuns: 0, ample: 0 };
+    const second = yield* verifyingOpen(
+      new OpenSystem({ ...system.sent, name: `${system.name} widened`, model }),
+      plain,
+    );
+    if (!allHold(second)) return { ...first, interrupted: second.interrupted };
+  } catch (error) {
+    /** As when a handler reads data of its event, which nothing gives. */
+    if (error instanceof SystemRefused) return first;
+    throw error;
+  }
+  const { unchecked: _, warnings = [], ...result } = first.result;
+  const harmless = new Set(spare.map(({ role, event }) => harmlessText(role, event)));
+  return { ...first, result: { ...result, warnings: [...warnings, ...harmless] } };
 }
 
 const limitsOf = ({ mostStates, mostBytes }: Limits): Limits => ({ mostStates, mostBytes });
@@ -242,6 +288,8 @@ function safetyOf(system: OpenSystem, search: Search, place: number): Judged {
   }
   if (ended !== 'complete' || hasProperty(space.unjudged, place)) return { verdict: 'not judged', excuse: null };
   if (claim?.within !== undefined && space.clocks?.arisen.has(place) !== true) return NEVER_ARISES;
+  if (claim?.exercisedBy !== undefined && space.compiled.tables.eventsTo(claim.exercisedBy).length === 0)
+    return { verdict: 'not exercised', excuse: 'no step causes an event that its observer handles' };
   return {
     verdict: claim !== undefined || hasProperty(space.exercised, place) ? 'held' : 'not exercised',
     excuse: null,
@@ -249,7 +297,7 @@ function safetyOf(system: OpenSystem, search: Search, place: number): Judged {
 }
 
 function boundsOf({ search: { space, cuts, full }, isFull: hasCut }: Searched): VerificationResult['bounds'] {
-  const { network, faults, within, parties, time } = space.compiled.model;
+  const { network, faults, within, time } = space.compiled.model;
   const { order, loses, repeats, timely, partitions } = network;
   const times = (count: number | undefined): string =>
     count === undefined ? 'any number of times' : `at most ${count}`;
@@ -258,7 +306,7 @@ function boundsOf({ search: { space, cuts, full }, isFull: hasCut }: Searched): 
     ...(loses ? ['lost'] : []),
     ...(repeats ? ['repeated'] : []),
   ];
-  const cutOff = parties.length > MAX_HOSTS_FOR_ALL_SPLITS ? ', each cutting off one party' : '';
+  const cutOff = space.compiled.tables.actors.length > MAX_HOSTS_FOR_ALL_SPLITS ? ', each cutting off one party' : '';
   return [
     { name: 'messages', value: `${links.join(' or ')}${time ? `, within ${time.latency} ms` : ''}` },
     {

@@ -18,6 +18,8 @@ export interface FoundTrace {
 }
 
 export interface Verified {
+  /** By property: the warning, among those of the result, that it may be unable to fail. */
+  readonly vacuous?: ReadonlyMap<string, string> | undefined;
   readonly result: VerificationResult;
   readonly traces: readonly FoundTrace[];
   /** The same schedules as files for `replay`, where a trace alone cannot be judged. */
@@ -88,3 +90,9 @@ export function failureOf(
 /** The registry steps of a path in words, up to the end of the violation. */
 export const told = ({ trace, at }: Way): readonly string[] =>
   scheduleWithOutcomes(trace.slice(0, at + 1)).map(({ text }) => text);
+
+/** Whether the search is complete, and every required property has held. */
+export const allHold = ({ result, interrupted }: Verified): boolean =>
+  !interrupted &&
+  result.bounded === null &&
+  result.properties.every(({ required, verdict }) => !required || verdict === 'held');

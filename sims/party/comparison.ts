@@ -129,13 +129,14 @@ export class Comparison {
     };
   }
 
-  /** Throws `SystemRefused` if the machine throws. */
-  take(stimulus: Stimulus, response: Response): ComparedStep {
+  /** Throws `SystemRefused` if the machine throws. `onExpected` is told what the model does. */
+  take(stimulus: Stimulus, response: Response, onExpected?: (expected: Expected) => void): ComparedStep {
     const { timers, promises } = this;
     const step = this.unanswered(stimulus);
     const ended = this.party.endedBy(stimulus);
     for (const pending of [timers, promises]) pending.end(ended);
     const expected = this.party.take(stimulus);
+    onExpected?.(expected);
     if (stimulus.kind === 'restart' || expected.hasEnded) for (const pending of [timers, promises]) pending.clear();
     return { ...step, ...this.compared(expected, response) };
   }

@@ -1,19 +1,18 @@
-/** Compares a recorded log with the machine, line by line. Each party is followed by itself, since their lines have no common order. */
+/** Compares a recorded log with the machine, line by line. Each party is followed by itself, and `joint/` judges them together. */
+
 import type * as z from 'zod';
 import type { JsonLine } from '../../model/files/json-lines.ts';
 import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
 import { SystemRefused } from '../../model/system/model.ts';
 import { type ComparedStep, Comparison } from './comparison.ts';
+import { Histories, type History, type Place, placeText } from './joint/histories.ts';
 import { comparedText, fromJsonForm } from './json-form.ts';
 import { PartyMachine, type Seat } from './model-party.ts';
 import { EVENT_METHODS, logLineSchema, type PartyIdentity, type Request } from './wire.ts';
 
 type Line = z.infer<typeof logLineSchema>;
 
-export interface LoggedStep extends ComparedStep {
-  /** Counted from 1. */
-  readonly line: number;
-}
+export interface LoggedStep extends ComparedStep, Place {}
 
 export interface LogFailure {
   readonly party: string;
@@ -25,6 +24,7 @@ interface Followed {
   readonly machine: PartyMachine;
   readonly comparison: Comparison;
   readonly recent: LoggedStep[];
+  history?: History | undefined;
   seq: number;
 }
 
@@ -33,7 +33,7 @@ const RECENT_STEPS = 10;
 const REMEMBERED_LINES = 100;
 
 export class LogCheck {
-  /** The line on which the last record began. */
+  /** Up to the one on which the last record began, in all files. */
   lines = 0;
   /** Lines that were compared with the model. */
   judged = 0;
@@ -49,22 +49,32 @@ export class LogCheck {
   readonly parties = new Set<string>();
   /** How often a party that was running has logged `party.start` again, which forgets its durable data. */
   freshStarts = 0;
-  private readonly system: SystemDefinition;
-  /** By the `party` of their lines. One whose state is not known is absent until it starts anew. */
+  readonly histories = new Histories();
+  readonly system: SystemDefinition;
+  private place: Place = { file: undefined, line: 0 };
+  /** By the `party` of their lines, or else by their file. One whose state is not known is absent until it starts anew. */
   private readonly followed = new Map<string, Followed>();
   private readonly machines = new Map<string, PartyMachine>();
   private readonly machinesInUse = new Set<PartyMachine>();
-  /** The ids of the parties that have started in lines without `party`. */
+  /** The ids of the parties that have started in this file, in lines without `party`. */
   private readonly unnamed = new Set<string>();
 
   constructor(system: SystemDefinition) {
     this.system = system;
   }
 
+  /** Before each of several files. A party's lines may go on in a later file if they name it. */
+  beginFile(file: string): void {
+    this.place = { file, line: 0 };
+    this.followed.delete('');
+    this.unnamed.clear();
+  }
+
   /** It does nothing after the first difference. */
   read(given: JsonLine): void {
     if (this.failure !== undefined) return;
-    this.lines = given.line;
+    this.lines += given.line - this.place.line;
+    this.place = { ...this.place, line: given.line };
     const line = given.ok ? recordIn(given.value) : `it cannot be read: ${given.problem.reason}`;
     /** If it is no record, whose line it was shows in the `seq` of that party's next one. */
     if (typeof line === 'string') this.noteGap(line);
@@ -109,8 +119,8 @@ export class LogCheck {
       return 'the party restarts with another id, input or list of parties than it has started with';
     party.seq = seq;
     this.machinesInUse.add(party.machine);
-    const step = this.compared(party.comparison, request, result);
-    if (party.recent.push({ ...step, line: this.lines }) > RECENT_STEPS) party.recent.shift();
+    const step = this.compared(party, request, result);
+    if (party.recent.push({ ...step, ...this.place }) > RECENT_STEPS) party.recent.shift();
     this.judged++;
     for (const field of party.comparison.state.hidden) this.hidden.get(seat.role)?.add(field);
     for (const field of party.comparison.state.unknown) this.unknown.add(field);
@@ -125,9 +135,14 @@ export class LogCheck {
     if (seq > earlier.seq + 1) this.noteGap(outOfSequence(seq, earlier.seq));
   }
 
-  private compared(comparison: Comparison, request: Request, result: Line['result']): ComparedStep {
+  private compared(party: Followed, request: Request, result: Line['result']): ComparedStep {
+    const { comparison, machine } = party;
     const stimulus = comparison.stimulusOf(request);
-    if (stimulus !== undefined) return comparison.take(stimulus, result);
+    if (stimulus !== undefined)
+      return comparison.take(stimulus, result, (expected) => {
+        if (stimulus.kind === 'start') party.history = this.histories.begin(machine.seat);
+        if (party.history !== undefined) this.histories.add(party.history, this.place, stimulus, expected);
+      });
     return comparison.takeLate(
       request.method === 'party.timer' ? 'timer' : 'promise',
       String(request.params.id),
@@ -153,12 +168,14 @@ export class LogCheck {
   }
 
   private lose(key: string, why: string): void {
+    const history = this.followed.get(key)?.history;
+    if (history !== undefined) history.cut ??= `the log of ${history.seat.id} has a gap at ${placeText(this.place)}`;
     this.followed.delete(key);
     this.noteGap(why);
   }
 
   private noteGap(why: string): void {
-    this.gap ??= `line ${this.lines}: ${why}`;
+    this.gap ??= `${placeText(this.place)}: ${why}`;
   }
 }
 

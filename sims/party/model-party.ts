@@ -29,7 +29,11 @@ export interface Expected {
   readonly waits: boolean;
   /** The machine has ended, so its timers and promises no longer matter. */
   readonly hasEnded: boolean;
-  readonly state: Pick<StateView, 'name' | 'value' | 'context'>;
+  readonly state: StateView;
+  /** The machine has done nothing. */
+  readonly isIgnored: boolean;
+  /** Of a restart: what the crash has left. */
+  readonly whileDown?: StateView;
 }
 
 /** Why a machine takes no transition for an event. */
@@ -157,6 +161,8 @@ export class ModelParty {
     const promisesBefore = isRestart ? [] : this.promises.filter((each) => each !== ended);
     /** A crash has ended the calls, so a machine that resumes makes them again, as XState does. */
     const resumed = isRestart && this.keepsState ? this.promises.map((each) => ({ ...each })) : [];
+    const { behaviour } = this.machine;
+    const whileDown = isRestart && behaviour.view(behaviour.crash?.(this.state).state);
     const waits = this.waits(stimulus);
     const reaction = waits ? undefined : this.machine.reaction(this.state, stimulus);
     if (reaction !== undefined) {
@@ -174,6 +180,8 @@ export class ModelParty {
         promises: changeOf(promisesBefore, this.promises),
       }),
       waits,
+      isIgnored: reaction === undefined,
+      ...(whileDown && { whileDown }),
     };
   }
 
@@ -181,10 +189,10 @@ export class ModelParty {
   unchanged(): Expected {
     const none = { started: [], stopped: [] };
     const state = this.machine.behaviour.view(this.state);
-    return { sends: [], timers: none, promises: none, waits: false, hasEnded: this.hasEnded, state };
+    return { sends: [], timers: none, promises: none, waits: false, isIgnored: true, hasEnded: this.hasEnded, state };
   }
 
-  private waits(stimulus: Stimulus): boolean {
+  waits(stimulus: Stimulus): boolean {
     return stimulus.kind === 'message' && this.machine.behaviour.defers?.(this.state, stimulus.event) === true;
   }
 

@@ -62,7 +62,7 @@ function searchGraphs(emptyGraph: () => StateGraph, limits: SearchLimits): Searc
 /** The harness can kill a program only between two events, so the tested role has no crash inside a step. */
 function newGraph(definition: SystemDefinition, role: string, capacity: number): StateGraph {
   const roles = { ...definition.roles, [role]: { ...definition.roles[role], atomic: true } };
-  const model = systemModel({ ...definition, roles } as SystemDefinition, 'system', true);
+  const model = systemModel({ ...definition, roles, observers: {} } as SystemDefinition, 'system', true);
   if (!model.ok) throw new SystemRefused(model.problems[0]?.reason ?? '');
   return new StateGraph(model.value, role, capacity, (name, value, eventType) =>
     handlingOf((roles[name] as RoleDefinition).machine, value, eventType),

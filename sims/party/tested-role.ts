@@ -1,4 +1,5 @@
 /** A role of a system, with all that a test of a program needs of it. The search runs when something first asks for it. */
+import { handles } from '../../model/machine/dead-handlers.ts';
 import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
 import { claimsOf } from '../../model/system/system-model.ts';
 import { Comparison, type RoleInSystem } from './comparison.ts';
@@ -6,6 +7,7 @@ import { ModelParty, PartyMachine, type Seat, seatsOf } from './model-party.ts';
 import { type Path, transitionsIn } from './paths.ts';
 import { fieldsReadBy } from './read-fields.ts';
 import { type SearchedSystem, type SearchLimits, searchSystem } from './search.ts';
+import { STATE } from './state.ts';
 import type { PartyTest, Stimulus } from './stimulus.ts';
 import { Suite } from './suite.ts';
 
@@ -52,8 +54,14 @@ export class TestedRole {
 
   /** By field: a property that reads it. */
   readFields(): ReadonlyMap<string, string> {
-    const { properties, time } = this.system;
-    return fieldsReadBy(claimsOf(properties as never, time !== undefined), this.searched.graph, this.name);
+    const { properties, observers = {}, time } = this.system;
+    const observed = Object.entries(observers).flatMap(([name, machine]) => {
+      const ofState = handles(machine, `step.${this.name}`) ? [STATE] : [];
+      const ofContext = handles(machine, `context.${this.name}`) ? this.fields : [];
+      return [...ofState, ...ofContext].map((field) => [field, name] as const);
+    });
+    const claims = claimsOf(properties as never, time !== undefined);
+    return new Map([...observed, ...fieldsReadBy(claims, this.searched.graph, this.name)]);
   }
 
   /** `fields`: in place of those of the search. */

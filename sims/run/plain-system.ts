@@ -3,7 +3,8 @@
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import { type Family, type FamilyDraft, findOwnMachines } from '../../model/family/family.ts';
 import { type Judgement, judgementFor, type Property } from '../../properties/property.ts';
-import type { AnyScenario, SentDraft } from '../system.ts';
+import type { WitnessCount } from '../../properties/results/result.ts';
+import type { AnyScenario, Counters, SentDraft } from '../system.ts';
 
 /** One act at a time, which cannot be made simpler; every property counts, and asks nothing of a composite's draft. */
 export abstract class PlainSystem<Act, Scenario extends AnyScenario> {
@@ -29,7 +30,7 @@ export abstract class PlainSystem<Act, Scenario extends AnyScenario> {
     return 1;
   }
 
-  witnesses(): readonly [] {
+  witnesses(_counters: Counters): readonly WitnessCount[] {
     return [];
   }
 }

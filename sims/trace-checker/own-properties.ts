@@ -2,9 +2,11 @@
  * A draft's own properties, judged on a recorded trace. They speak of states, and a trace shows only those of the children
  * and of the log; a property that asks for more is not judged, unless one of our engines has written its violation down.
  */
+
 import { placeOfKey } from '../../model/machine/statechart.ts';
 import { childOf, type Observation } from '../../model/observation.ts';
 import type { Claim, Condition, PartyView, World } from '../../model/system/model.ts';
+import { anyOf } from '../../model/system/state-view.ts';
 import { evidenceOf } from '../../properties/evidence.ts';
 import { defineProperty, type Property } from '../../properties/property.ts';
 
@@ -96,12 +98,13 @@ function viewOf(id: string, name: string, isUp: boolean, states: typeof CHILD_ST
     isUp,
     value,
     context: new Proxy({}, { get: () => notShown('the context') }),
-    hasTag: (tag) =>
+    hasTag: anyOf('hasTag', (tag: string) =>
       Object.values(states).flat().includes(tag) ? states[name]?.includes(tag) === true : notShown(`the tag "${tag}"`),
-    matches: (wanted) => {
+    ),
+    matches: anyOf('matches', (wanted: unknown) => {
       const place = placeOfKey(JSON.stringify([wanted]));
       return place in states ? `${name}.`.startsWith(`${place}.`) : notShown(`the state ${place}`);
-    },
+    }),
   };
 }
 

@@ -35,7 +35,7 @@ export function tunedExploration(explorable: Explorable): Exploration & { readon
 
 export function openExploration(places: OpenPlaces): Exploration {
   const { properties, compiled } = places.system;
-  const parties = compiled.model.parties.flatMap(({ id, host }) => (host === undefined ? id : []));
+  const parties = compiled.tables.actors.flatMap(({ id, host }) => (host === undefined ? id : []));
   return {
     at: (taken) => places.at(taken),
     ahead: (taken, budget) => {

@@ -2,4 +2,6 @@
 export const PARTY_REASONS = {
   /** Its reaction to the last of these events is not the model's. */
   'party/differs-after-events': [],
+  /** Each party follows its machine, and these steps of their logs break a rule all the same. */
+  'party/wrong-together': [],
 } as const;

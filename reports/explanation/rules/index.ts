@@ -40,4 +40,5 @@ export const ADVICE: readonly Advice[] = [
   ...DELEGATION_ADVICE,
   ...HOOKS_ADVICE,
   because('party/differs-after-events', 'it does not follow its machine at the last of these events', null),
+  because('party/wrong-together', 'the run has something that the verified model rules out', null),
 ];

@@ -5,6 +5,7 @@ import { familyOf } from '../../../model/family/families.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
+import { surplusNotes } from '../../../model/machine/redraws.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
 import { type ClosedProtocol, closedProtocol } from '../../../model/protocol/closed-protocol.ts';
 import type { ProtocolDefinition } from '../../../model/protocol/definition.ts';
@@ -59,7 +60,11 @@ function protocolOf(definition: unknown, { more, say }: Context): DraftAnswer {
   if (!closed.ok) return closed;
   const protocol = closed.value;
   const written = definition as ProtocolDefinition;
-  const warnings = [...deadHandlersIn(written).map(({ text }) => text), ...whenWarnings(written)];
+  const warnings = [
+    ...deadHandlersIn(written).map(({ text }) => text),
+    ...whenWarnings(written),
+    ...surplusNotes(written),
+  ];
   return { protocol, warnings, ...(isEachAsked && { incomplete: withoutEachPiece(definition, protocol) }) };
 }
 

@@ -16,6 +16,7 @@ import { type ClosedCharts, closeCharts } from '../../../model/composite/own-mac
 import { isSlipOfTag } from '../../../model/composite/own-outputs.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
+import { surplusNotes } from '../../../model/machine/redraws.ts';
 import { refuseUnknownMark } from '../../../model/machine/unreachable.ts';
 import { TIMERS } from '../../../model/names.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
@@ -109,7 +110,12 @@ export function closedDraft(
     ...(unreachable !== undefined && { unreachable }),
     ...(unchecked.length > 0 && { unchecked }),
   };
-  const answer = { definition, machines: closed.machines, added, notes: [...notes, ...closed.notes] };
+  const answer = {
+    definition,
+    machines: closed.machines,
+    added,
+    notes: [...notes, ...closed.notes, ...surplusNotes([roles, properties])],
+  };
   if (!isOpen && !keepsCharts) return answer;
   const draft = draftOf(definition, closed.machines, path, more, added);
   /** What is wrong with a role shows when its parties are made. */

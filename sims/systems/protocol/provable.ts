@@ -4,14 +4,16 @@ import type { ClosedProtocol } from '../../../model/protocol/closed-protocol.ts'
 import type { Condition as Asked, OfParticipants } from '../../../model/protocol/definition.ts';
 import { draftWord } from '../../../model/shell-word.ts';
 import { OPEN_SCENARIOS } from '../../generic-engine/scenario.ts';
+import type { Slices } from '../../model-checker/slices.ts';
 import type { Summary } from '../../prover/attempt.ts';
 import { crossCheckOf } from '../../prover/cross-check.ts';
 import type { Carrier, Exclusion, Problem, Situation } from '../../prover/problem.ts';
-import type { Provable } from '../../prover/proving.ts';
+import { type Provable, type Proved, proving } from '../../prover/proving.ts';
 import type { BoundedSearch } from '../../prover/refutation.ts';
 import { statePaths } from '../../prover/view-words.ts';
 import { replayableFailure } from '../../run/replayable-failure.ts';
 import { conditionsIn, participantName, protocolAssembly } from './assembly.ts';
+import { judgingSpareHandlers } from './spare-handlers.ts';
 import { MOST_PARTICIPANTS, type ProtocolSystem } from './system.ts';
 
 const SETTING = 'all its faults';
@@ -103,3 +105,10 @@ export function provableProtocol(system: ProtocolSystem): Provable {
     crossCheck: crossCheckOf(system, plans, (run) => replayableFailure(system, run)),
   };
 }
+
+export const provingProtocol = (system: ProtocolSystem, mostViews: number, runs: number): Slices<Proved> =>
+  judgingSpareHandlers(
+    system,
+    (each) => proving(provableProtocol(each), mostViews, runs),
+    ({ result }) => result.properties.every(({ required, verdict }) => !required || verdict === 'proved'),
+  );

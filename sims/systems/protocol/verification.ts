@@ -5,8 +5,9 @@ import type { Searchable } from '../../model-checker/assembly.ts';
 import type { SearchOptions } from '../../model-checker/explored.ts';
 import type { Slices } from '../../model-checker/slices.ts';
 import { type Verifiable, verifyingAssembly } from '../../model-checker/verification.ts';
-import type { Verified } from '../../model-checker/verified.ts';
+import { allHold, type Verified } from '../../model-checker/verified.ts';
 import { participantName, protocolAssembly } from './assembly.ts';
+import { judgingSpareHandlers } from './spare-handlers.ts';
 import type { ProtocolSystem } from './system.ts';
 import { unreachedWarnings } from './unreached.ts';
 
@@ -20,7 +21,10 @@ const MOST_GRAPH_STATES = 400_000;
 /** Every message that is sent arrives, and what happens by itself does so in the end. */
 const FAIR = { A5: true, A6: true, A7: false };
 
-export function* verifyingProtocol(
+export const verifyingProtocol = (system: ProtocolSystem, options: ProtocolVerificationOptions): Slices<Verified> =>
+  judgingSpareHandlers(system, (each) => verifyingAsWritten(each, options), allHold);
+
+function* verifyingAsWritten(
   system: ProtocolSystem,
   { participants, ...options }: ProtocolVerificationOptions,
 ): Slices<Verified> {
@@ -48,5 +52,7 @@ export function* verifyingProtocol(
   const failures = result.failures.map((summary) => ({ ...summary, replay }));
   const isPass = result.bounded === null && failures.length === 0 && protocol.unchecked === undefined;
   const warnings = isPass ? unreachedWarnings(protocol, result.coverage) : [];
-  return { ...verified, result: { ...result, failures, ...(warnings.length > 0 && { warnings }) } };
+  const { unchecked } = protocol;
+  const remarks = { ...(warnings.length > 0 && { warnings }), ...(unchecked && { unchecked }) };
+  return { ...verified, result: { ...result, failures, ...remarks } };
 }

@@ -72,6 +72,17 @@ describe('a gate', () => {
     expect(answer(GOOD)).toEqual(['yes', '']);
   });
 
+  test('says no to a warning only if the policy limits them, which it cannot for a kind that records none', () => {
+    const warned = run(GOOD.checks, { 'warning 1': 'once cannot fail' });
+    const strict = (kind: string) =>
+      policySchema.parse({ ...POLICY, evidence: [{ ...POLICY.evidence[0], kind, maxWarnings: 0 }] });
+    const answers = [GOOD, warned].map(
+      (each) => decided(strict('conformance'), EMPTY_BASELINE, [given(each)], TODAY).answer,
+    );
+    expect([answer(warned)[0], ...answers]).toEqual(['yes', 'yes', 'no']);
+    expect(() => strict('campaign')).toThrow('records its warnings');
+  });
+
   test('takes a killed run for the one that it asks for, although its plan names no level', () => {
     const policy = policyOf([run(GOOD.checks, { role: 'effects', requirements: 'effects/1', level: 'MUST' })]);
     const header = { ...GOOD.header, plan: { role: 'effects', target: 'stdio:sink' } };

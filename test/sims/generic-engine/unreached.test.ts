@@ -2,10 +2,12 @@
 import { expect, test } from 'vitest';
 import { createMachine, enqueueActions } from 'xstate';
 import { verify } from '../../../index.ts';
-import { always } from '../../../model/authoring.ts';
-import { send } from './fixture.ts';
+import { always, sometimes } from '../../../model/authoring.ts';
+import type { World } from '../../../model/system/model.ts';
+import { isIn, send } from './fixture.ts';
 
-const properties = { anything: always(() => true) };
+const properties = { done: sometimes(isIn('receiver', 'done')) };
+const NEVER_BROKEN = { properties: { whole: always((world: World) => !isIn('receiver', 'broken')(world)) } };
 const verifiedWith = (on: object, more: object = {}, entry: unknown[] = []) => {
   const sender = createMachine({ entry: [send('receiver', 'PING'), ...entry] } as never);
   const receiver = createMachine({
@@ -21,7 +23,7 @@ const verifiedWith = (on: object, more: object = {}, entry: unknown[] = []) => {
 
 test('a handler of RESTART in a role that never crashes makes the run inconclusive', async () => {
   const restart = { RESTART: 'broken' };
-  const { exitCode, result } = await verifiedWith(restart);
+  const { exitCode, result } = await verifiedWith(restart, NEVER_BROKEN);
   expect([exitCode, result.unchecked]).toEqual([
     2,
     [expect.stringMatching(/receiver .* never crashes: add it to `faults.crash`/)],
@@ -37,9 +39,14 @@ test('a handler that nothing sends is refused, or is inconclusive if a computed 
   await expect(verifiedWith(expiry)).rejects.toThrow(
     /nothing sends "EXPIRE".*unreachable: \{ receiver: \['EXPIRE'\] \}/,
   );
-  const { exitCode, result } = await verifiedWith(expiry, {}, [enqueueActions(() => {})]);
+  const { exitCode, result } = await verifiedWith(expiry, NEVER_BROKEN, [enqueueActions(() => {})]);
   expect([exitCode, result.unchecked]).toEqual([2, [expect.stringContaining('nothing has sent or raised it')]]);
   expect((await verifiedWith(expiry, { unreachable: { receiver: ['EXPIRE'] } })).exitCode).toBe(0);
+});
+
+test.each(['RESTART', 'EXPIRE'])('a handler of %s that would break no property only gets a warning', async (event) => {
+  const { exitCode, result } = await verifiedWith({ [event]: 'broken' }, {}, [enqueueActions(() => {})]);
+  expect([exitCode, result.warnings]).toEqual([0, [expect.stringContaining(`handles "${event}", which never comes`)]]);
 });
 
 test('any other handler gets a warning, which names the fault that reaches it', async () => {

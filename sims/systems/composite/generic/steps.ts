@@ -1,4 +1,5 @@
 /** The chart of a built-in role on the open engine: events may carry any data, so they are numbered as they come. */
+
 import { messageText } from '../../../../model/composite/heard-events.ts';
 import type { MachineKind } from '../../../../model/composite/machines.ts';
 import { checkOutput } from '../../../../model/composite/own-outputs.ts';
@@ -9,6 +10,7 @@ import type { EventObject, RoleMachine } from '../../../../model/machine/setup.t
 import { placeOfKey } from '../../../../model/machine/statechart.ts';
 import { nearestText } from '../../../../model/nearest-name.ts';
 import type { StateView } from '../../../../model/system/model.ts';
+import { anyOf } from '../../../../model/system/state-view.ts';
 
 /** The events that a chart has been asked about, which only grow. */
 const grown = new WeakMap<RoleMachine, RoleMachine & { readonly alphabet: EventObject[] }>();
@@ -105,15 +107,15 @@ export class Steps {
             ? context[field]
             : refuse('field of its context', field, fields),
       }),
-      hasTag: (tag) => (allTags.includes(tag) ? tags.has(tag) : refuse('tag', tag, allTags)),
-      matches: (value) => {
+      hasTag: anyOf('hasTag', (tag: string) => (allTags.includes(tag) ? tags.has(tag) : refuse('tag', tag, allTags))),
+      matches: anyOf('matches', (value: unknown) => {
         const unknown = placeOfKey(JSON.stringify([value]))
           .split(' and ')
           .find(
             (path) => !paths.some((each) => each === path || (typeof value !== 'string' && each.endsWith(`.${path}`))),
           );
         return unknown === undefined ? snapshot.matches(value as never) : refuse('state', unknown, paths);
-      },
+      }),
     };
   }
 }

@@ -10,6 +10,7 @@ import type { Property } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import type { ExploredProperty } from '../../../../properties/results/result.ts';
 import type { Act } from '../../../composite/act.ts';
+import { beyondWithinWarning } from '../../../generic-engine/beyond-within.ts';
 import { OPEN_SCENARIOS } from '../../../generic-engine/scenario.ts';
 import { sampledFailure } from '../../../model-checker/sampled-failure.ts';
 import { counting, type Slices } from '../../../model-checker/slices.ts';
@@ -99,6 +100,7 @@ export function* verifyingOpenDraft(
     const verified = yield* searching(draft, search, {
       ...options,
       ample: AMPLE_STATES,
+      triesMadeUpStates: search.mode === 'search',
       ...(interrupted && { mostStates: 0 }),
     });
     done.set(search, verified);
@@ -139,7 +141,7 @@ export function* verifyingOpenDraft(
   );
   const safety = [...done].flatMap(([{ mode }, { result }]) => (mode === 'search' ? [result] : []));
   const parts = [...(tuned === undefined ? [] : [tuned.result]), ...safety];
-  const [first] = parts as [Verified['result']];
+  const [{ warnings: _, ...first }] = parts as [Verified['result']];
   const sum = (what: 'states' | 'edges' | 'changingEdges') => parts.reduce((total, each) => total + each[what], 0);
   const isOfFile = ({ name }: { readonly name: string }) =>
     Object.keys(draft.open?.roles ?? {}).some((role) => name.endsWith(` ${role}`)) ||
@@ -148,6 +150,10 @@ export function* verifyingOpenDraft(
   return {
     result: {
       ...first,
+      ...caveatsOf(
+        tuned,
+        [...done].flatMap(([{ mode }, verified]) => (mode === 'search' ? verified : [])),
+      ),
       children: act.children.length,
       bounds: [
         ...namedBounds(bounds),
@@ -171,6 +177,21 @@ export function* verifyingOpenDraft(
     interrupted: interrupted || inRuns.interrupted,
     withoutEffect: tuned?.withoutEffect,
   };
+}
+
+/** What one search finds beyond `within` counts. That a property could not fail counts only if all searches say so. */
+function caveatsOf(
+  tuned: Verified | undefined,
+  searches: readonly Verified[],
+): Pick<Verified['result'], 'warnings' | 'beyondWithin'> {
+  const [first] = searches;
+  const doubts = [...(first?.vacuous ?? [])];
+  const shared = doubts.filter(([id]) => searches.every(({ vacuous }) => vacuous?.has(id))).map(([, text]) => text);
+  const others = ((tuned ?? first)?.result.warnings ?? []).filter((each) => !doubts.some(([, text]) => text === each));
+  const runs = searches.flatMap(({ result }) => result.beyondWithin ?? []);
+  const beyondWithin = [...new Map(runs.map((run) => [run.property, run])).values()];
+  const warnings = [...new Set([...others, ...shared, ...beyondWithin.map(beyondWithinWarning)])];
+  return { ...(warnings.length > 0 && { warnings }), ...(beyondWithin.length > 0 && { beyondWithin }) };
 }
 
 const counts = (system: OpenCompositeSystem, id: string): boolean =>

@@ -51,8 +51,14 @@ test('a timer that nothing starts makes verify and prove inconclusive, unless th
   expect(await exitCodesOf(seatsWith({ entry: startTimer('ttl') }))).toEqual([1, 1]);
 });
 
-test('so does a fault that the file does not list', async () => {
-  const unlisted = seatsWith({}, { ...MEANT, faults: [] });
+test('a handler whose event never comes passes with a warning if that event would do no harm', async () => {
+  const harmless = seatsWith({}, { ...MEANT, faults: [] });
+  expect(await exitCodesOf(harmless)).toEqual([0, 0]);
+  expect((await verify(harmless)).result.warnings).toEqual([expect.stringContaining('handles "FULL"')]);
+});
+
+test('it is inconclusive if that event would break a property', async () => {
+  const unlisted = seatsWith({ on: { take: 'taken', 'TIMER.ttl': 'gone', FULL: 'gone' } }, { ...MEANT, faults: [] });
   expect(await exitCodesOf(unlisted)).toEqual([2, 2]);
   expect((await verify(unlisted)).result.unchecked).toEqual([expect.stringContaining('handles "FULL"')]);
 });

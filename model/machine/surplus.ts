@@ -1,0 +1,73 @@
+/**
+ * JavaScript drops an argument that a function does not take. The functions that authors call refuse it, unless the model is the same
+ * without it: a number, or data that no code reads. Files with those have always been judged rightly, so they only get a warning.
+ */
+import { isObject } from '../input.ts';
+import { isInStep } from './ambient.ts';
+import { codeIn, partsOf } from './written-parts.ts';
+
+interface Remark {
+  readonly text: string;
+  /** The fields of data that goes nowhere. */
+  readonly fields: readonly string[];
+}
+
+type AnyFunction = (...given: never[]) => unknown;
+
+/** A file may import another copy of this package than the command, so the symbol is a registered one. */
+const REMARK = Symbol.for('composite-finality/remark');
+
+/** ` in line 12`: where the running call of this function stands. */
+export function placeOfCall(called: AnyFunction): string {
+  const trace: { stack?: string } = {};
+  Error.captureStackTrace(trace, called);
+  const line = /:(\d+):\d+\)?$/m.exec(trace.stack ?? '')?.[1];
+  return line === undefined ? '' : ` in line ${line}`;
+}
+
+/** The remark stays with the value, for `remarksIn`. What a step makes is in no definition, so it is refused there. */
+export function withRemark<Value>(value: Value, text: string, fields: readonly string[] = []): Value {
+  if (isInStep()) throw new TypeError(text);
+  return Object.defineProperty(value, REMARK, { value: { text, fields } satisfies Remark, configurable: true });
+}
+
+/** The arguments after the first `count`. The index and the list that `names.map(send)` adds are not the author's. */
+export function surplusOf(given: readonly unknown[], count: number): readonly unknown[] {
+  const [item, index, list] = given;
+  const isCallback = typeof index === 'number' && Array.isArray(list) && list[index] === item;
+  return isCallback ? [] : given.slice(count).filter((each) => each !== undefined && each !== null);
+}
+
+const isData = (value: unknown): boolean => typeof value === 'number' || (isObject(value) && !('type' in value));
+
+function checking<Make extends AnyFunction>(name: string, make: Make, isHarmless: (value: unknown) => boolean): Make {
+  const checked = (...given: never[]): unknown => {
+    const surplus = surplusOf(given, make.length);
+    if (surplus.length === 0) return make(...given);
+    const takes = `takes ${make.length} argument${make.length === 1 ? '' : 's'}, and is given ${given.length}`;
+    if (!surplus.every(isHarmless)) throw new TypeError(`${name}() ${takes}, so the rest would have no effect`);
+    const fields = surplus.flatMap((each) => Object.keys(Object(each)));
+    return withRemark(make(...given), `${name}()${placeOfCall(checked)} ${takes}, so the rest has no effect`, fields);
+  };
+  return checked as Make;
+}
+
+/** The same function, which refuses any further argument. */
+export const withoutSurplus = <Make extends AnyFunction>(name: string, make: Make): Make =>
+  checking(name, make, () => false);
+
+/** For a function that makes an action. */
+export const checkedAction = <Make extends AnyFunction>(name: string, make: Make): Make => checking(name, make, isData);
+
+/** `refusal`: some code reads data that never arrives, so another model than the author's would be judged. */
+export function remarksIn(written: unknown): { readonly warnings: readonly string[]; readonly refusal?: string } {
+  const parts = partsOf(written);
+  const remarks = [...parts].flatMap((part): Remark | [] => Object(part)[REMARK] ?? []);
+  const warnings = [...new Set(remarks.map(({ text }) => text))];
+  const words = new Set(remarks.length === 0 ? [] : codeIn(parts).split(/[^\w$]+/));
+  for (const { text, fields } of remarks) {
+    const read = fields.find((field) => words.has(field));
+    if (read !== undefined) return { warnings, refusal: `${text}, although a machine reads "${read}"` };
+  }
+  return { warnings };
+}
