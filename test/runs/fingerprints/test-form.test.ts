@@ -74,8 +74,13 @@ test('every member of a system file counts, except those that its effort bounds 
 
 test('every member of a system counts, except its name and design', () => {
   const pairs = pairsOf(z.toJSONSchema(definitionSchema, { unrepresentable: 'any' }), [() => 1, () => 2]);
-  const form = (part: object) =>
-    formOfDefinition({ roles: { x: { machine: createMachine({}) } }, properties: {}, ...part });
+  const form = ({ observers, ...part }: { readonly observers?: { readonly x: () => number } }) =>
+    formOfDefinition({
+      roles: { x: { machine: createMachine({}) } },
+      properties: {},
+      ...part,
+      ...(observers && { observers: { x: createMachine({ entry: observers.x }) } }),
+    });
   expect(unnoticed(pairs, (a, b) => changesOf(form(a), form(b)))).toEqual([
     'name',
     'roles.x.machine',
