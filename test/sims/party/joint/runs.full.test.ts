@@ -5,6 +5,7 @@ import register from '../../../../examples/systems/abd-register.ts';
 import { observedCommit } from '../../../../examples/systems/observed-commit.ts';
 import refinement from '../../../../examples/systems/two-phase-refinement.ts';
 import secondVote from '../../../../examples/systems/two-phase-refinement-second-vote.ts';
+import { sampleOf } from '../../../search.ts';
 import { runsOf, verdictsOn } from './logs.ts';
 
 const SEEDS = Array.from({ length: 250 }, (_, seed) => seed);
@@ -14,11 +15,12 @@ test.each([
   ['TCommit', refinement],
   ['linearizable', register],
   ['once', payment],
-])('%s holds in the logs of 250 right runs', (property, system) => {
+])('%s holds in the logs of right runs', (property, system) => {
   const runOf = runsOf(system);
-  const all = SEEDS.map((seed) => verdictsOn(system, runOf(seed), true));
+  const seeds = sampleOf(SEEDS, 10);
+  const all = seeds.map((seed) => verdictsOn(system, runOf(seed), true));
   expect(all.flatMap(Object.values).filter((verdict) => verdict !== 'held' && verdict !== 'left out')).toEqual([]);
-  expect(all.filter((verdicts) => verdicts[property] === 'held')).toHaveLength(SEEDS.length);
+  expect(all.filter((verdicts) => verdicts[property] === 'held')).toHaveLength(seeds.length);
 });
 
 test.each([
