@@ -3,14 +3,16 @@
  * 1. A customer takes the steps of `given` and the actions that must come first, without faults.
  * 2. The customer sends the tested action. Its request and the program's calls get the faults of the schedule. One such fault is a
  *    concurrent request, which `meeting.ts` sends; it is called a *rival* if it is sent while a call is held.
- * 3. The program gets time for its background work, which may get faults too. Then the horizon passes.
+ * 3. The program gets time for its background work, which may get faults too. Then the run's sequel is sent, and the horizon passes.
  * 4. Late calls arrive, `recover` runs, and the books are read.
  */
 import { preciseTime } from '../../io/clock.ts';
 import { check, type Violation } from '../check/check.ts';
+import { actionsBefore, sequelsOf } from '../file/flows.ts';
 import type { Action, Effect } from '../file/spec.ts';
 import { hasWorker } from '../file/spec.ts';
 import { type CallEvent, callsIn } from '../history/events.ts';
+import { gapBefore } from '../history/gaps.ts';
 import type { Snapshot } from '../history/history.ts';
 import { isAtTransaction } from '../history/points.ts';
 import type { Sighting } from '../history/records.ts';
@@ -27,6 +29,7 @@ import { mayRepeat } from './concurrent-requests.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
 import type { Scope } from './fault-points.ts';
 import { Meeting } from './meeting.ts';
+import { isPossible } from './queries.ts';
 import { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
 import { Session } from './session.ts';
@@ -51,6 +54,7 @@ export class ActionDriver implements Driver {
       read: (moment) => this.snapshot(moment),
       keep: (snapshot) => void this.snapshots.push(snapshot),
       isKeepingBack: () => this.clients.isBuyerAway,
+      logInAgain: () => this.clients.logInAgain(action),
     });
     this.records = new RecordReader(this.session);
     this.clients = new ClientPool(this.session, this.records);
@@ -87,9 +91,10 @@ export class ActionDriver implements Driver {
     return {
       ...this.recorded(),
       ending: JSON.stringify([context.supervisor.restarts, meeting.points.met?.name, outcomes]),
-      warnings: [...meeting.warnings, ...this.unkeptPromises()],
+      warnings: [...meeting.warnings, ...this.unkeptPromises(), ...this.refusedSequel()],
       isDone: tested.outcomes.do === 'ok',
       spared: this.spared,
+      sequels: this.sequels.map(({ name }) => name),
     };
   }
 
@@ -153,6 +158,7 @@ export class ActionDriver implements Driver {
     const { points } = faults.injector;
     const [firstPoint, respondedAt] = [points.length, preciseTime()];
     await this.awaitBackgroundWork();
+    await faults.within(null, () => this.sendSequel());
     const beforeDowntime = points.slice(firstPoint);
     /** The fault `time-passes` may kill the server after its response, and keep it down. No call is open that must be hung up. */
     if (context.target !== undefined && time?.at('answer', ['downtime'], this.tested.effect)) {
@@ -170,6 +176,45 @@ export class ActionDriver implements Driver {
       this.spared = [...beforeDowntime, ...points.slice(firstPointOfHorizon)]
         .map(({ id }) => id)
         .filter((id) => !isAtTransaction(id));
+  }
+
+  /** The order goes on if the tested action was accepted, and no other request has met it. Its customer has paid by then. */
+  private get sequels(): readonly Action[] {
+    const { context, clients, tested, meeting } = this;
+    const { spec, faults, schedule, gaps } = context;
+    const isAccepted = tested.outcomes.do === 'ok' || (tested.isPending === true && hasWorker(spec));
+    const { met } = meeting.points;
+    const isAlone = met === undefined || met.kind === 'copy' || met.kind === 'webhook';
+    const hasLeft = schedule.some(({ fault }) => fault === 'never-returns' || fault === 'needs-action');
+    if (faults.injectedCount === 0 || !isAccepted || !isAlone || hasLeft) return [];
+    const isTooLateFor = ({ unpaid, name }: Action) => unpaid === true || gapBefore(name, gaps) === 'pending';
+    const isUnsent = (action: Action) => !clients.attempts.some(({ effect }) => effect === action);
+    return sequelsOf(tested.effect, spec).filter(
+      (action) => isUnsent(action) && ![action, ...actionsBefore(action, spec)].some(isTooLateFor),
+    );
+  }
+
+  private async sendSequel(): Promise<void> {
+    const { context, clients, session } = this;
+    const sequel = this.sequels.find(({ name }) => name === context.sequel);
+    if (sequel === undefined) return;
+    await session.background.awaitPromises();
+    if (context.supervisor.restarts > 0) await clients.logInAgain(sequel);
+    if (!(await isPossible(clients.prepareFor(clients.first, sequel)))) return;
+    await clients.takeAhead(clients.first, sequel, 'in time');
+    await clients.letBuyersReturn();
+    await this.awaitBackgroundWork();
+  }
+
+  /** A refusal is truthful, so it breaks no rule. But the order may be stuck. */
+  private refusedSequel(): readonly string[] {
+    const { context, clients, tested } = this;
+    const { effect: sequel, outcomes } = clients.attempts.find(({ effect }) => effect.name === context.sequel) ?? {};
+    const shouldSucceed = sequel?.after.includes(tested.effect.name) && sequel.atMost !== 0 && !context.isClientLate;
+    const isStuck = shouldSucceed && tested.outcomes.do === 'ok' && outcomes?.do === 'refused';
+    return isStuck
+      ? [`${tested.effect.name} had succeeded, and then ${context.sequel} was refused, unlike without faults`]
+      : [];
   }
 
   /**

@@ -75,6 +75,18 @@ export class BackgroundWork {
     await settle(context);
   }
 
+  /** The client's long pause before a retry. */
+  async letTimePass(ms: number): Promise<void> {
+    const { context, observer } = this;
+    const { time, scheduler, watchdog } = context;
+    const hooks = { atRest: () => observer.tend(), grain: this.grainFor(false) };
+    watchdog.stopWatching();
+    await context.inBackground<unknown>(
+      () => time?.pass(ms, hooks) ?? scheduler.advance({ ...hooks, mostMs: ms, shown: 'always' }),
+    );
+    watchdog.throwIfHalted();
+  }
+
   /** The end of a run. Its late calls arrive too. */
   async passHorizon(): Promise<void> {
     const { context } = this;

@@ -15,7 +15,7 @@ import type { Thing } from '../provider/ledger.ts';
 import type { Call, Request } from '../provider/request.ts';
 import { type ClientOrder, orderOf } from './client-order.ts';
 import { Customer } from './customer.ts';
-import { isPossible, take } from './queries.ts';
+import { isPossible, logInAgain, take } from './queries.ts';
 import type { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
 import type { Session } from './session.ts';
@@ -129,6 +129,12 @@ export class ClientPool {
     await this.session.deliveries.flush();
     await this.records.readStart(this.customers);
     return this.customers[1];
+  }
+
+  /** A login may not have outlasted a pause or a restart. `next` is the action for which it is needed. */
+  async logInAgain(next: Action): Promise<void> {
+    for (const customer of this.customers)
+      await this.context.faults.within(null, () => isPossible(logInAgain(this.session, orderOf(customer, next))));
   }
 
   newAttempt(customer: Customer, action: Action): Attempt {

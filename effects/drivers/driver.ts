@@ -27,6 +27,8 @@ export interface Recording extends ClientHistory {
   readonly ending: string;
   /** What the driver could not do as planned. */
   readonly warnings?: readonly string[];
+  /** The actions or verbs with which the order could go on after its fault. */
+  readonly sequels?: readonly string[];
   /** The action that the run is about has succeeded. */
   readonly isDone?: boolean;
   /**

@@ -18,12 +18,11 @@ import { hasWorker } from '../file/spec.ts';
 import { statementAt } from '../history/points.ts';
 import type { Arrival } from '../messages/message.ts';
 import { together } from './client-faults.ts';
-import { orderOf } from './client-order.ts';
 import type { Attempt, ClientPool } from './client-pool.ts';
 import { type ConcurrentRequest, isSentByClient } from './concurrent-requests.ts';
 import { WEBHOOK } from './deliveries.ts';
 import { MeetingPoints } from './meeting-points.ts';
-import { isPossible, logInAgain } from './queries.ts';
+import { isPossible } from './queries.ts';
 import { RivalHold } from './rival-hold.ts';
 import type { RunContext } from './run-context.ts';
 import type { Session } from './session.ts';
@@ -99,8 +98,7 @@ export class Meeting {
   async letCustomerWait(): Promise<void> {
     const { context, session } = this;
     await context.time?.jump('lets the customer wait', this.longestDelayMs, { atRest: session.deliveries.tend });
-    for (const customer of this.clients.customers)
-      await context.faults.within(null, () => isPossible(logInAgain(session, orderOf(customer, this.tested.effect))));
+    await this.clients.logInAgain(this.tested.effect);
   }
 
   /**

@@ -86,6 +86,7 @@ export class ResourceDriver implements Driver {
   private readonly session: Session;
   private readonly flows: Flow[] = [];
   private readonly snapshots: Snapshot[] = [];
+  private readonly sequels: WritingVerb[] = [];
   private readonly rivals = new StepRivals();
 
   constructor(context: RunContext, clientOf: ClientOf) {
@@ -127,8 +128,10 @@ export class ResourceDriver implements Driver {
     await context.supervisor.ensureRunning();
     const resources = context.spec.effects.filter(({ at }) => at === undefined);
     for (const resource of resources)
-      for (const [index, verbs] of flowsOf(resource).entries()) await this.runFlow(resource, verbs, index === 0);
-    for (const resource of resources.filter((each) => mayBeGivenUp(each, context.spec))) await this.giveUp(resource);
+      for (const [index, verbs] of flowsOf(resource).entries())
+        if (!this.hasSentSequel) await this.runFlow(resource, verbs, index === 0);
+    for (const resource of resources.filter((each) => mayBeGivenUp(each, context.spec)))
+      if (!this.hasSentSequel) await this.giveUp(resource);
     await context.faults.within({ name: 'end' }, () => session.background.passHorizon());
     await deliverLateCalls(context);
     if (context.spec.recover !== undefined) await context.supervisor.ensureRunning();
@@ -140,7 +143,7 @@ export class ResourceDriver implements Driver {
     );
     const outcomes = this.flows.map(({ orders }) => orders[0]?.outcomes);
     const ending = JSON.stringify([context.supervisor.restarts, races, outcomes]);
-    return { ...this.recorded(), ending, warnings: this.rivals.warnings };
+    return { ...this.recorded(), ending, warnings: this.rivals.warnings, sequels: this.sequels };
   }
 
   private newOrder(resource: Effect, flow: Flow): ClientOrder {
@@ -166,6 +169,8 @@ export class ResourceDriver implements Driver {
       const step: Step = { session, order, verb, first, another, isIntact: () => this.isIntact(order) };
       const goesOn = await context.faults.within(isNewStep ? scope : null, () => this.runStep(flow, step));
       if (!goesOn) break;
+      const hasMetFault = isFirstFlow && !scope.isSpared && context.faults.injectedCount > 0;
+      if (hasMetFault && (await this.offerSequel(flow, step))) break;
     }
     /** Finishes the order that the fault `overlap-other` has begun. */
     for (const other of flow.orders.slice(1)) {
@@ -173,6 +178,24 @@ export class ResourceDriver implements Driver {
       if (outcome === 'ok' && first === 'prepare') await session.sendUntilClear(other, 'commit');
     }
     await this.finish(flow, order, scope);
+  }
+
+  /** The flows that follow have been checked in the run without a sequel. */
+  private get hasSentSequel(): boolean {
+    return this.sequels.some((verb) => verb === this.context.sequel);
+  }
+
+  /** A step that has succeeded despite a fault can be reverted. Returns true if that is this run's sequel, and has been sent. */
+  private async offerSequel(flow: Flow, step: Step): Promise<boolean> {
+    const { order, session } = step;
+    const verb = step.verb === 'prepare' ? 'abort' : 'undo';
+    const isAlone = flow.orders.length === 1 && order.outcomes.abort === undefined;
+    if (!isAlone || routeOf(order.effect, verb) === undefined) return false;
+    this.sequels.push(verb);
+    if (this.context.sequel !== verb) return false;
+    await session.background.awaitPromises();
+    await this.context.log.recordingStatements(() => this.runStep(flow, { ...step, verb }));
+    return true;
   }
 
   /** The prepare is sent once, with faults at the program's calls. Whatever comes of it, an abort follows. */

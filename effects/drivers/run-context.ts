@@ -60,6 +60,8 @@ export class RunContext {
   readonly isOutageLong: boolean;
   readonly gaps: Gaps;
   readonly isClientLate: boolean;
+  readonly isPatient: boolean;
+  readonly sequel: string | undefined;
   readonly grain: Grain;
 
   /** It makes the names and ids of this run differ from those of every other. */
@@ -82,6 +84,8 @@ export class RunContext {
   /** These two are explained in `Baseline`. */
   readonly requestMs = new Map<string, number>();
   readonly invariantsAwaitingPoll = new Set<string>();
+  /** The actions and resources on which the client has given up after a fault, although it could safely ask again. */
+  readonly unanswered = new Set<string>();
   /** The program has had fewer turns than one of the `gaps` asks for. */
   isGapTooLong = false;
   /** A slow timer has caused the `problem` of the watchdog. */
@@ -107,7 +111,9 @@ export class RunContext {
     this.isHurried = options.isHurried ?? false;
     this.isOutageLong = options.isOutageLong ?? false;
     this.gaps = options.gaps ?? root?.gaps ?? {};
-    this.isClientLate = options.isClientLate ?? false;
+    this.isPatient = options.isPatient ?? false;
+    this.isClientLate = options.isClientLate === true || this.isPatient;
+    this.sequel = options.sequel;
     this.grain = options.grain ?? 'coarse';
     this.faults = new FaultPoints(schedule, {
       isSpared: (place) => this.time?.spares(place) === true,

@@ -31,6 +31,10 @@ export interface RunOptions {
   readonly gaps?: Gaps | undefined;
   /** One of those gaps is longer than it has to be. A hold may then have expired, and a request may rightly be refused. */
   readonly isClientLate?: boolean | undefined;
+  /** The client lets time pass before it gives up on a request. */
+  readonly isPatient?: boolean;
+  /** The action or verb with which the order goes on after its fault. */
+  readonly sequel?: string;
   /** How large the steps of the clock are. */
   readonly grain?: Grain;
   /** The name of a book, list or invariant that is read at each step. */

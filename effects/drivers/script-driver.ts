@@ -6,9 +6,7 @@
 import { preciseTime } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { accountsOf } from '../check/accounts.ts';
-import { horizonOf, nearHorizonOf } from '../file/horizon.ts';
-import { MINUTE, SECOND } from '../file/lengths.ts';
-import { retryWindowOf } from '../file/lifetimes.ts';
+import { nearHorizonOf, retryDelaysOf } from '../file/horizon.ts';
 import { allowed, hasWorker, isLocal, routeOf } from '../file/spec.ts';
 import { countsOf } from '../history/counts.ts';
 import { callsIn, changesIn, type Event, hasStoredError, isPortCall, PROGRAM } from '../history/events.ts';
@@ -35,11 +33,6 @@ const OUTCOME_OF: Readonly<Record<ScriptClaim, OperationOutcome>> = {
   unknown: 'unknown',
 };
 
-/**
- * Under the clock, so much time passes before each restart. The script may have failed on a lease of an earlier start, which must
- * expire.
- */
-const RESTART_DELAYS_MS = [61 * SECOND, 6 * MINUTE, 31 * MINUTE];
 /** With these the shell says that it could not find or run the command. */
 const NOT_STARTED = [126, 127];
 
@@ -120,8 +113,7 @@ export class ScriptDriver implements Driver {
       /** A start that a fault has cut short does not count against the program. */
       if (faults.injectedCount > faultsBefore) continue;
       if (wasInVain(events.slice(firstEvent))) return;
-      /** The delay stays far below the lifetime of a key, so that the restart is still a safe retry. */
-      const delayMs = Math.min(RESTART_DELAYS_MS[restarts] ?? 0, horizonOf(spec), retryWindowOf(spec) / 32);
+      const delayMs = retryDelaysOf(spec)[restarts] ?? 0;
       if (time !== undefined) await time.pass(delayMs);
       else if (scheduler.isVirtual) await scheduler.advance({ mostMs: delayMs, grain, shown: 'always' });
       restarts++;

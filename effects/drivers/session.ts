@@ -4,12 +4,14 @@
  * `pending` response it waits for the work behind it. Each try becomes an event of the history.
  */
 import { preciseTime } from '../../io/clock.ts';
+import { retryDelaysOf } from '../file/horizon.ts';
 import { hasWorker, isFirst, routeText, type ServerSpec, type WritingVerb } from '../file/spec.ts';
 import {
   BLANK_CALL,
   type CallEvent,
   CLIENT,
   callsIn,
+  hasStoredError,
   isFault,
   isToOwnStore,
   NO_REPLY,
@@ -31,7 +33,10 @@ import { pauseClient, settle } from './short-waits.ts';
 const RETRY_MS = [0, 20, 100, 300, 800];
 
 /** The session knows how to tend the server, and whether it keeps back a payment or a webhook. */
-export type SessionObserver = Omit<Observer, 'tend'>;
+export interface SessionObserver extends Omit<Observer, 'tend'> {
+  /** A login may have expired during a long pause. */
+  logInAgain?(): Promise<void>;
+}
 
 export class Session {
   readonly context: RunContext;
@@ -42,9 +47,11 @@ export class Session {
   /** The webhooks that the providers send to the server. */
   readonly deliveries: Deliveries;
   readonly background: BackgroundWork;
+  private readonly driver: SessionObserver;
 
   constructor(context: RunContext, clientOf: ClientOf, driver: SessionObserver) {
     this.context = context;
+    this.driver = driver;
     this.server = context.spec.server ?? {};
     this.client = clientOf(context, this.server);
     context.supervisor.greet = () => this.client.open();
@@ -110,11 +117,7 @@ export class Session {
   /** Sends the request unless its outcome is clear already, and retries while that is safe and the outcome is not clear. */
   async sendUntilClear(order: ClientOrder, verb: WritingVerb): Promise<Outcome> {
     for (const pauseMs of RETRY_MS) {
-      /** It is undefined until the request has been sent. A fault of the client may have sent it already. */
-      const known = order.outcomes[verb];
-      const isClear = known === 'ok' || known === 'refused';
-      const isUnsafeRetry = known !== undefined && !this.mayRepeat(order, verb);
-      if (isClear || isUnsafeRetry || order.isPending === true) break;
+      if (!this.needsTry(order, verb)) break;
       await pauseClient(this.context, pauseMs);
       await this.sendOnce(order, verb);
     }
@@ -123,6 +126,7 @@ export class Session {
       return this.sendUntilClear(order, verb);
     }
     await this.deliveries.flush();
+    await this.askAgainLater(order, verb);
     if (order.isPending === true) await this.awaitPendingOutcome(order, verb);
     return order.outcomes[verb] ?? 'unknown';
   }
@@ -130,6 +134,32 @@ export class Session {
   /** Waits until the worker has done what the responses so far have promised. It returns at once if the file has no worker. */
   async awaitWorker(): Promise<void> {
     if (hasWorker(this.context.spec)) await this.background.awaitPromises();
+  }
+
+  private needsTry(order: ClientOrder, verb: WritingVerb): boolean {
+    /** It is undefined until the request has been sent. A fault of the client may have sent it already. */
+    const known = order.outcomes[verb];
+    const isClear = known === 'ok' || known === 'refused';
+    const isUnsafeRetry = known !== undefined && !this.mayRepeat(order, verb);
+    return !isClear && !isUnsafeRetry && order.isPending !== true;
+  }
+
+  /**
+   * A fault may have left a lock behind, or have opened a circuit breaker. No wait helps against an error that is stored under a key.
+   * And if two requests have only met, a 409 is the usual word for the one that has lost.
+   */
+  private async askAgainLater(order: ClientOrder, verb: WritingVerb): Promise<void> {
+    const { events, schedule, isPatient, spec, unanswered } = this.context;
+    const wasDisturbed = events.some(isFault) || schedule.some(({ fault }) => fault === 'hang-up');
+    if (!this.needsTry(order, verb) || !wasDisturbed || hasStoredError(events)) return;
+    for (const delayMs of isPatient ? retryDelaysOf(spec) : []) {
+      await this.background.letTimePass(delayMs);
+      await this.driver.logInAgain?.();
+      await this.sendOnce(order, verb);
+      await this.deliveries.flush();
+      if (!this.needsTry(order, verb)) return;
+    }
+    unanswered.add(order.effect.name);
   }
 
   /** Without faults, the server has just refused a request because of the form of its key. */

@@ -3,7 +3,17 @@ import { nearestName } from '../../model/nearest-name.ts';
 import { STORES, type WrittenAction } from './flow-schema.ts';
 import type { Problem } from './problem.ts';
 import type { EffectsFile } from './schema.ts';
-import { type Action, BUILT_IN, flowPartsOf, hasWorker, keptNamesOf, routeFrom, type Spec, TOOL } from './spec.ts';
+import {
+  type Action,
+  BUILT_IN,
+  flowPartsOf,
+  hasWorker,
+  isAskedFor,
+  keptNamesOf,
+  routeFrom,
+  type Spec,
+  TOOL,
+} from './spec.ts';
 
 const STATE_AFTER = { holds: 'held', makes: 'stands', undoes: 'gone' } as const;
 const CLAIMING = ['holds', 'makes', 'undoes'] as const;
@@ -76,6 +86,14 @@ export function actionsBefore(action: Action, spec: Spec, path: readonly Action[
 /** Whether the first action reverts an effect that the second one holds or makes. */
 export const undoesAction = (undo: Action, action: Action): boolean =>
   [...action.claims].some(([effect, state]) => state !== 'gone' && undo.claims.get(effect) === 'gone');
+
+/** The actions that come `after` this one. If none of them undoes it, those that do are added, unless the file rules out `followed`. */
+export function sequelsOf(action: Action, spec: Spec): readonly Action[] {
+  const later = spec.actions.filter((each) => actionsBefore(each, spec).includes(action));
+  const isUndo = (each: Action) => undoesAction(each, action);
+  const needsUndo = !later.some(isUndo) && isAskedFor('followed', spec, action);
+  return needsUndo ? [...later, ...spec.actions.filter(isUndo)] : later;
+}
 
 /**
  * Without a webhook, a shop learns of a payment when the buyer comes back to its *return page*. In the file, that is a later action

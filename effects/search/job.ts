@@ -48,6 +48,8 @@ export type Part = {
   | 'gaps'
   | 'isClientLate'
   | 'isOutageLong'
+  | 'isPatient'
+  | 'sequel'
 >;
 
 export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'> {

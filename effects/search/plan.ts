@@ -5,7 +5,7 @@ import { effortSchema } from '../../properties/results/effort.ts';
 
 export const ROLE = 'effects';
 /** The version of the suite. It rises with every change of what is tried or checked. */
-export const SUITE = '0.6';
+export const SUITE = '0.7';
 
 const text = z.string().max(4_096);
 

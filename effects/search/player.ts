@@ -2,8 +2,8 @@
  * The player runs a schedule when the search asks for it. It owns what outlives a run: the jobs (one for each run that may go on at
  * the same time), their ports, clocks and database servers, and a temporary folder.
  *
- * One schedule may take several runs. From the outside in, it goes through `gap-search.ts`, `outages.ts`, `jumps.ts`, `missing-sync.ts` and
- * `reuse.ts`, each of which may run it again, and ends at a `Job`.
+ * One schedule may take several runs. From the outside in, it goes through `gap-search.ts`, `sequels.ts`, `outages.ts`, `jumps.ts`,
+ * `missing-sync.ts` and `reuse.ts`, each of which may run it again, and ends at a `Job`.
  */
 import { mkdtempSync, realpathSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
@@ -31,6 +31,7 @@ import { betterOf, mayWorkInRealTime, whyClockCannotWork } from './real-time.ts'
 import { isReused, Reuse } from './reuse.ts';
 import { playRoot } from './root.ts';
 import type { Run } from './run.ts';
+import { playWithSequels } from './sequels.ts';
 import { SqliteSupport } from './sqlite.ts';
 import { stallTimeOf, unlessStalled } from './stalls.ts';
 
@@ -111,7 +112,7 @@ export class EffectsPlayer {
       const playWithOutages = (part: Part) => playOutlastingRetries(part, spec, playWithJumps);
       const playRootBy = (play: Play) => playRoot(spec, jobs, play);
       if (isRoot) return this.sqlite?.root(playRootBy, playWithJumps) ?? playRootBy(playWithJumps);
-      return playAtItsGaps({ schedule, root, action }, isReplay, playWithOutages);
+      return playAtItsGaps({ schedule, root, action }, isReplay, (part) => playWithSequels(part, playWithOutages));
     };
 
     this.sqlite?.follow(root);

@@ -102,6 +102,10 @@ export const runSchema = playedSchema.extend({
   hasPointInJob: z.boolean().optional(),
   /** Two consumers were at work on jobs at the same time. */
   hasTwoConsumers: z.boolean().optional(),
+  /** A fault has left a request without a clear response, and time can pass before another try. */
+  mayAskLater: z.boolean().optional(),
+  /** The actions or verbs with which its order could go on. */
+  sequels: z.array(z.string()).optional(),
   /** The program retried a call until its outage was over. */
   hasOutlastedOutage: z.boolean().optional(),
   /**

@@ -106,7 +106,7 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
   lines.push(...portLines.later);
   addIf(
     actions.length > 1,
-    'three requests that meet; and a later request after a fault, unless pairs of faults were run',
+    'three requests that meet; and the later actions of an order after two faults, or after it has met another request',
   );
   addIf(isReused(spec), 'faults that need a process which has served nobody yet: "serve": { "fresh": true }');
   addIf(mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`);

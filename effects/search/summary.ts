@@ -84,6 +84,8 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     ...(isFaultless && { unknownTimerReads }),
     ...(problem !== undefined &&
       (context.isProblemLate || (isFaultless && unknownTimerReads.length > 0)) && { isProblemLate: true }),
+    ...(scheduler.isVirtual && context.unanswered.size > 0 && { mayAskLater: true }),
+    ...(recording.sequels && { sequels: [...recording.sequels] }),
     ...(context.isGapTooLong && { isGapTooLong: true }),
     horizonMs: scheduler.isVirtual ? horizonOf(spec) : spec.limits.repairMs,
     ...(hasWorker(spec) && workerFactsOf(context, history)),

@@ -1,0 +1,84 @@
+/** After a fault the client goes on: with the order's later requests, and with a retry after time has passed. */
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import { redis, served } from '../stores/files.ts';
+import { failedIn, HEAD, tester } from '../tested.ts';
+
+const { tested, written } = tester();
+const options = { only: 'reply-lost', jobs: 1 };
+
+const route = (verb: string) => `POST /${verb}/{order}`;
+const charge = { at: 'bank', do: 'POST /charges', undo: 'POST /charges/:id/refund' };
+const hold = {
+  at: 'bank',
+  prepare: 'POST /charges',
+  commit: 'POST /charges/:id/capture',
+  abort: 'POST /charges/:id/void',
+};
+const pay = { call: route('pay'), makes: 'charge' };
+const refund = { call: route('refund'), undoes: 'charge' };
+const IN_TURN = { actions: { pay, refund: { ...refund, after: 'pay' } } };
+
+const till = (STYLE: string, form: object, PAUSE = '0') => ({
+  ...HEAD,
+  version: 2,
+  cwd: fileURLToPath(new URL('.', import.meta.url)),
+  serve: { run: 'node till.mjs', port: 'env:PORT' },
+  env: { STYLE, PAUSE },
+  services: { bank: { env: 'BANK_URL', key: 'header:Idempotency-Key' } },
+  effects: { charge },
+  ...form,
+});
+
+describe.each([
+  ['a later action', IN_TURN],
+  ['an undo without "after"', { actions: { pay, refund } }],
+  ['the undo of a resource', { effects: { charge, pay: { do: route('pay'), undo: route('refund') } } }],
+  [
+    'the abort of a resource',
+    { effects: { charge: hold, pay: { prepare: route('pay'), commit: route('capture'), abort: route('void') } } },
+  ],
+])('%s', (_, form) => {
+  test('fails with one fault if it does nothing after a retry, and that is replayed', async () => {
+    const { result, schedules, text } = await tested(till('forgets', form), options);
+    expect(failedIn(result), text).toEqual(['SAGA-LEAK.charge']);
+    expect(schedules[0]?.schedule.steps).toHaveLength(1);
+    const replay = await tested(till('forgets', form), { schedule: written(schedules[0]?.schedule ?? {}) });
+    expect(replay.text).toContain('STILL FAILS');
+  });
+
+  test('passes if it reverts the charge', async () => {
+    const { exitCode, text } = await tested(till('', form), options);
+    expect(exitCode, text).toBe(0);
+  });
+});
+
+test('a later action that is refused only after a fault gets a warning', async () => {
+  const { exitCode, result, text } = await tested(till('forgets,admits', IN_TURN), options);
+  expect([exitCode, result.oddities], text).toEqual([0, [expect.stringContaining('then refund was refused')]]);
+});
+
+describe('behind a circuit breaker', () => {
+  test.each(['0.5', '10', '300'])('of %s s, a charge without a key fails', async (seconds) => {
+    const { result, text } = await tested(till('breaker,no-key', { actions: { pay } }, seconds), options);
+    expect(failedIn(result), text).toEqual(['SAGA-DOUBLE.charge']);
+  });
+
+  test('a charge with a key passes without a warning', async () => {
+    const { exitCode, result, text } = await tested(till('breaker', IN_TURN, '10'), options);
+    expect([exitCode, result.oddities], text).toEqual([0, []]);
+  });
+});
+
+test.each([
+  ['script', 'wrong', ['SAGA-DOUBLE.entry']],
+  ['command', 'wrong', ['SAGA-DOUBLE.entry']],
+  ['script', 'right', []],
+])('the client outwaits a lock that a %s has taken before a kill (%s)', async (LOCK, STYLE, failed) => {
+  const books = { entry: { run: 'redis-cli -u $STORE_URL --json lrange entry:{order} 0 -1' } };
+  const { exitCode, result, text } = await tested(
+    { ...served('locked.mjs', { LOCK, STYLE }), ...redis(), books },
+    { only: 'kill-after', jobs: 1 },
+  );
+  expect([exitCode, failedIn(result)], text).toEqual([failed.length, failed]);
+});
