@@ -3,6 +3,7 @@ import { breathe, preciseTime, sleep } from '../../io/clock.ts';
 import { procFile } from '../../io/launch/tree.ts';
 import { DAY, SECOND } from '../file/lengths.ts';
 import type { SharedClock, Sleep } from './shared-clock.ts';
+import type { Timer } from './sleep-loops.ts';
 import { Strays } from './strays.ts';
 import { isAwake, Thread, threadIdsOf } from './threads.ts';
 
@@ -32,6 +33,8 @@ interface Watched {
   /** The offset of the clock when it last did. */
   activeAtOffset: number;
   sleep: Sleep | undefined;
+  /** The latest sleep that was seen, with what was left of it then. */
+  measured?: { readonly deadline: number; readonly lengthMs: number };
   isWaitExamined: boolean;
 }
 
@@ -95,6 +98,15 @@ export class Followers {
     for (const { threads } of this.processes.values()) for (const { thread } of threads.values()) thread.close();
     this.processes.clear();
     this.clock.close();
+  }
+
+  /** The sleeps of the program at the last rest, without those of its stores. */
+  get timers(): readonly Timer[] {
+    const { now } = this.clock;
+    const threads = [...this.processes.values()].flatMap((each) => (each.isStore ? [] : [...each.threads.values()]));
+    return threads.flatMap(({ sleep, measured }) =>
+      sleep && measured ? { dueInMs: sleep.deadline - now, lengthMs: measured.lengthMs } : [],
+    );
   }
 
   /** As they were at the last look. */
@@ -200,6 +212,8 @@ export class Followers {
       const mayWake = state !== 'Z' && state !== 'T' && !this.overdue.has(published?.deadline ?? 0);
       watched.sleep = mayWake ? published : undefined;
       const deadline = watched.sleep?.deadline ?? Infinity;
+      if (deadline < Infinity && deadline !== watched.measured?.deadline)
+        watched.measured = { deadline, lengthMs: deadline - this.clock.now };
       if (isAwake(state)) awakeAt = preciseTime();
       else if (deadline > dueAt()) return true;
       else if (preciseTime() - awakeAt > OVERDUE_MS) this.overdue.add(deadline);

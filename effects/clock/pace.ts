@@ -1,10 +1,12 @@
 /** The two ways in which time can pass for a program: on a clock that the harness moves, or in real time. */
 import type { Followers } from './followers.ts';
+import type { Timer } from './sleep-loops.ts';
 
 export interface Pace {
   readonly isVirtual: boolean;
   /** In how many ms the first timer of the program is due, as of the last rest. */
   readonly nextTimerMs: number;
+  readonly timers: readonly Timer[];
   /** The most that one step can let pass. */
   readonly longestStepMs: number;
   /** Why no time can pass in this way, as far as that is known by now. */
@@ -18,6 +20,9 @@ export const virtualPace = (followers: Followers): Pace => ({
   isVirtual: true,
   get nextTimerMs() {
     return followers.nextDeadline - followers.clock.now;
+  },
+  get timers() {
+    return followers.timers;
   },
   longestStepMs: Infinity,
   get whyNot() {
@@ -36,6 +41,7 @@ const BUSY_LOOK_MS = 20;
 export const realPace = (isComputing: () => boolean, pause: (ms: number) => Promise<void>): Pace => ({
   isVirtual: false,
   nextTimerMs: Infinity,
+  timers: [],
   longestStepMs: LOOK_MS,
   whyNot: undefined,
   async rest(isOver) {

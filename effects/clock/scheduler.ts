@@ -8,15 +8,14 @@
  */
 import { breathe, preciseTime } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import type { Spec } from '../file/spec.ts';
 import type { Event } from '../history/events.ts';
 import { clockStep } from '../history/time.ts';
 import type { Pace } from './pace.ts';
+import { type Sleeping, SleepLoops } from './sleep-loops.ts';
 import { Stretch, type Wait } from './stretch.ts';
 
 /** What it needs of the run. */
-export interface Scheduled {
-  readonly spec: Spec;
+export interface Scheduled extends Sleeping {
   readonly events: readonly Event[];
   readonly signal: AbortSignal;
   readonly deployment: { readonly processor: { isAlwaysBusy: boolean } };
@@ -59,6 +58,7 @@ export class Scheduler implements Waiter {
   firstSkipAt: number | undefined;
   /** The latest step has gone past a timer. */
   hasJustSkipped = false;
+  readonly loops: SleepLoops;
   private readonly run: Scheduled;
   private readonly pace: Pace;
   private readonly holds: Waiter[] = [];
@@ -72,6 +72,7 @@ export class Scheduler implements Waiter {
   constructor(run: Scheduled, pace: Pace) {
     this.run = run;
     this.pace = pace;
+    this.loops = new SleepLoops(run);
     run.signal.addEventListener('abort', () => {
       for (const each of this.pending) each.resume(false);
     });
@@ -238,7 +239,8 @@ export class Scheduler implements Waiter {
       run.expiring?.nextExpiry ?? Infinity,
       pace.longestStepMs,
     ];
-    const ms = Math.ceil(Math.max(1, Math.min(Math.max(leastMs, pace.nextTimerMs), ...limits)));
+    const wantedMs = Math.min(Math.max(leastMs, pace.nextTimerMs), ...limits);
+    const ms = Math.ceil(Math.max(1, this.loops.step(wantedMs, pace.timers)));
     this.hasJustSkipped = Stretch.isSkipping(ms, pace.nextTimerMs);
     if (this.hasJustSkipped) this.firstSkipAt ??= run.events.length;
     if (this.isVirtual && waits.some(({ stretch }) => stretch.wait.shown !== undefined)) run.record(clockStep(ms));

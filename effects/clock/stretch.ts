@@ -66,7 +66,7 @@ export class Stretch {
   /** Not every tick of two days can be played, so a step skips the timers within a share of the calm. */
   get leastStepMs(): number {
     const { calmMs, isInCall } = this;
-    const { grain = 'fine' } = this.wait;
+    const grain = this.wait.grain === 'exact' ? 'fine' : (this.wait.grain ?? 'fine');
     if (grain === 'fine' && calmMs < EXACT_MS) return LEAST_EXACT_STEP_MS;
     const inCall = Math.max(Math.min(calmMs / 24, HEARTBEAT_MS), calmMs / 500);
     const share = isInCall

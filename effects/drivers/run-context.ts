@@ -25,6 +25,7 @@ import { type Event, orderCountIn, type Phase } from '../history/events.ts';
 import type { Gaps } from '../history/gaps.ts';
 import type { History } from '../history/history.ts';
 import { queryFor } from '../history/records.ts';
+import type { Unseen } from '../history/unseen.ts';
 import { FaultPath } from '../messages/fault-path.ts';
 import type { Arrival } from '../messages/message.ts';
 import { Provider } from '../provider/provider.ts';
@@ -86,6 +87,8 @@ export class RunContext {
   readonly invariantsAwaitingPoll = new Set<string>();
   /** The actions and resources on which the client has given up after a fault, although it could safely ask again. */
   readonly unanswered = new Set<string>();
+  /** What this run has met, and could not test. */
+  readonly unseen: Unseen[] = [];
   /** The program has had fewer turns than one of the `gaps` asks for. */
   isGapTooLong = false;
   /** A slow timer has caused the `problem` of the watchdog. */

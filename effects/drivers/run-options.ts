@@ -59,6 +59,8 @@ export interface Baseline {
   readonly gaps?: Gaps | undefined;
   /** The reads that the file does not name, and that a slow timer sends even without faults. They cause no violation. */
   readonly unknownTimerReads?: readonly string[] | undefined;
+  /** The lengths of the sleeps that the idle program repeats. */
+  readonly idleSleepsMs?: readonly number[] | undefined;
   readonly jobTimes?: JobTimes | undefined;
   /** The invariants that are false until the worker's first poll, for longer than the repair time. */
   readonly invariantsAwaitingPoll?: readonly string[] | undefined;

@@ -7,6 +7,7 @@ import { procFile } from '../../io/launch/tree.ts';
 import type { SqliteStep } from '../../io/power/sqlite-watch.ts';
 import type { CallEvent } from '../history/events.ts';
 import { placeOfTransaction } from '../history/points.ts';
+import { type Unseen, unseen } from '../history/unseen.ts';
 import { hasUnreadRequest } from '../sandbox/callers.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { RunContext } from './run-context.ts';
@@ -37,10 +38,16 @@ export class SqlitePoints {
     this.context = context;
   }
 
+  /** Only an unlock shows the end of a transaction, so all that follow one without it are unseen. */
+  get keptLocks(): readonly Unseen[] {
+    return [...this.writers.keys()].map((name) => unseen('sqlite-lock-kept', { database: name }));
+  }
+
   readonly atStep = async (step: SqliteStep): Promise<void> => {
     const { context, writers } = this;
     if (step.kind === 'write') writers.set(step.database, this.admittedWriter(step));
     const writer = writers.get(step.database);
+    if (step.kind === 'unlock') writers.delete(step.database);
     if (writer === undefined || context.signal.aborted) return;
     await context.scheduler
       .holding(() => this.pass(step, writer))

@@ -12,6 +12,7 @@ import { type CallEvent, isToOwnStore } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import { parsePoint } from '../history/points.ts';
 import { timeOf } from '../history/time.ts';
+import { type Unseen, unseen } from '../history/unseen.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import { hasSeenTransactions, type Run, type Writer } from './run.ts';
 
@@ -41,9 +42,10 @@ export function writersIn(
 /** Something that a pass would claim, and that was not tested. */
 export interface Gap {
   readonly effect: string;
-  readonly text: string;
-  /** The gap keeps the effect's cases from passing. Otherwise it is the user's choice or beyond the harness, and a note is enough. */
-  readonly isDecisive: boolean;
+  /** Set if the gap keeps the effect's cases from passing. */
+  readonly whyNotJudged?: string;
+  /** Set if it is the user's choice or beyond the harness. */
+  readonly note?: Unseen;
 }
 
 /** `nodes` begins with the run without faults. */
@@ -60,24 +62,22 @@ function gapFor(effect: string, isAtProvider: boolean, root: Run, nodes: readonl
     writers.flatMap((each) => (each.effect === effect && each.isAtProvider === isAtProvider ? each.calls : []));
   const inRoot = writersInRun(root);
   const inAnyRun = nodes.flatMap(({ run }) => writersInRun(run));
-  const note = (text: string): Gap => ({ effect, text, isDecisive: false });
+  const note = (...line: Parameters<typeof unseen>): Gap => ({ effect, note: unseen(...line) });
   const what = isAtProvider ? effect : `the record of ${effect}`;
 
   /** A provider that was never called has a warning of its own. */
   if (inAnyRun.length === 0 && isAtProvider) return undefined;
   if (inAnyRun.length === 0) {
     const unless = hasSeenTransactions(root) ? ', unless they go to SQLite' : '';
-    return note(`faults at the writes that make ${what}${unless}: the harness saw none of them`);
+    return note('unseen-writes', { what: `${what}${unless}` });
   }
   const isCovered =
     inRoot.some((writer) => hasPlannedFaults(writer, root)) || inAnyRun.some((writer) => gotFault(writer, nodes));
   if (isCovered) return undefined;
-  if (inRoot.length === 0)
-    return note(`faults at ${callsText(inAnyRun)}: only a fault leads there, so that takes a greater --depth`);
-  if (inRoot.every(({ isExcluded }) => isExcluded))
-    return note(`faults at ${callsText(inRoot)}, which made ${what}: all that apply there are left out`);
+  if (inRoot.length === 0) return note('deeper-writes', { calls: callsText(inAnyRun) });
+  if (inRoot.every(({ isExcluded }) => isExcluded)) return note('excluded-writes', { calls: callsText(inRoot), what });
   const text = `${what} was made by ${callsText(inRoot)}, which got no fault: ${remedyFor(inRoot)}`;
-  return { effect, text, isDecisive: true };
+  return { effect, whyNotJudged: text };
 }
 
 /** The search plans every fault at a point of the root. A shard or a time budget may run only some, and reports that itself. */

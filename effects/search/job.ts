@@ -20,11 +20,13 @@ import { RunContext } from '../drivers/run-context.ts';
 import type { RunOptions } from '../drivers/run-options.ts';
 import { SqlitePoints } from '../drivers/sqlite-points.ts';
 import type { Watchdog } from '../drivers/watchdog.ts';
+import { type Unseen, unseen } from '../history/unseen.ts';
 import { reportBatches } from '../provider/batches.ts';
 import { reportIdleNames } from '../reader/idle-names.ts';
+import { listeningPortsOf } from '../sandbox/callers.ts';
 import type { Site } from '../sandbox/site.ts';
-import { faultedPortsOf } from './ports.ts';
 import type { Run } from './run.ts';
+import { faultedPortsOf } from './scope.ts';
 import type { Activity } from './stalls.ts';
 import { summaryOf } from './summary.ts';
 
@@ -160,6 +162,7 @@ export class Job implements Activity {
       keepsDeployment = isKeeping && !context.signal.aborted && hasVerdict;
       if (isSearchEnded()) return undefined;
 
+      if (context.isFaultless) context.unseen.push(...transactions.keptLocks, ...innerPortsOf(context));
       const run = { ...summaryOf(context, recording, history), ...this.sqliteIn(deployment, transactions) };
       if (deployment.machine === undefined) return run;
       /** With `--power-loss` the machine is shut down now. The run is halted first, or it would restart its worker. */
@@ -177,6 +180,17 @@ export class Job implements Activity {
     if (sqlite !== undefined) return { sqlite: { isWatched: true, wasRivalUnread, wereTooMany } };
     return this.options.sqlite?.isLookedFor === true && hasSqliteDatabase(dir) ? { sqlite: { isWatched: false } } : {};
   }
+}
+
+/** From here on, Linux hands out the ports that a program leaves to it. They differ from run to run. */
+const FIRST_EPHEMERAL_PORT = 32_768;
+
+/** What goes to such a port does not pass the harness. */
+function innerPortsOf({ spec, site, deployment }: RunContext): readonly Unseen[] {
+  const pids = deployment.instances.flatMap((instance) => (instance.service.hasFaults ? instance.pids : []));
+  return listeningPortsOf(pids)
+    .filter((port) => port !== site.programPort && port !== spec.server?.port)
+    .map((port) => unseen('inner-port', { port: port < FIRST_EPHEMERAL_PORT ? `port ${port}` : 'a further port' }));
 }
 
 /** Notes the warnings that follow from the file alone. `lookups` withdraws a warning if a run finds the name that it is about. */

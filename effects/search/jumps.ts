@@ -36,7 +36,7 @@ export class Jumps {
     const knownMs = jump?.ms ?? this.shortestBySchedule.get(scheduleText(schedule));
     if (knownMs !== undefined) return play(withJump(schedule, knownMs), this.confirmingGrain);
 
-    if (jump === undefined && this.needsFineSteps) return play(schedule, 'fine');
+    if (jump === undefined && this.needsFineSteps) return play(schedule, 'exact');
     const longest = await play(schedule, 'coarse');
     if (longest?.time === undefined) return longest;
     if (!fails(longest)) return this.withShorterJumps(schedule, longest, play);
@@ -64,7 +64,9 @@ export class Jumps {
   /** For a failure without a jump. Time passes at the end of every run, and a coarse step there may have gone past a timer. */
   private async confirmedInFineSteps(schedule: FaultSchedule, run: Run, play: Play): Promise<Run | undefined> {
     if (run.time?.hasSkipped !== true || run.broken.every((id) => this.confirmed.has(id))) return run;
-    const fine = await play(schedule, 'fine');
+    /** No wait can mend a double. Anything else may only be waiting for the end of a loop of sleeps. */
+    const isFinal = run.harms.every(({ rule }) => rule === 'SAGA-DOUBLE');
+    const fine = await play(schedule, isFinal ? 'fine' : 'exact');
     if (!fails(fine)) this.confirmingGrain = 'fine';
     this.needsFineSteps ||= !fails(fine) && schedule.length === 0;
     for (const id of fine?.broken ?? []) this.confirmed.add(id);

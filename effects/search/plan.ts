@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { injectionSchema } from '../../harness/search/faults.ts';
 import { effortSchema } from '../../properties/results/effort.ts';
+import { unseenSchema } from '../history/unseen.ts';
 
 export const ROLE = 'effects';
 /** The version of the suite. It rises with every change of what is tried or checked. */
@@ -36,6 +37,8 @@ export const effectsPlanSchema = z.strictObject({
   canPrepare: z.boolean().nullable(),
   /** What a pass says nothing about. A report lists it under "Not seen". */
   limitations: z.array(text).max(100),
+  /** The same as codes with facts. Releases up to 0.6 wrote none. */
+  unseen: z.array(unseenSchema).max(100).optional(),
   effort: effortSchema.optional(),
   /** The program runs in a network namespace of its own. */
   isContained: z.boolean(),

@@ -63,6 +63,7 @@ export class EffectsPlayer {
   private readonly dismissJanitor = startJanitor(this.folder);
   private readonly sites: Site[] = [];
   private readonly idleJobs: Job[] = [];
+  private readonly underway = new Set<Promise<unknown>>();
   /** One for each run that is under way. */
   private readonly slots = new Slots(Infinity);
   /** The jobs that were set up during the run without faults, and have not been used yet. */
@@ -141,6 +142,7 @@ export class EffectsPlayer {
   }
 
   async close(): Promise<void> {
+    if (this.options.signal?.aborted === true) await Promise.allSettled(this.underway);
     await Promise.allSettled(this.spareJobs ?? []);
     /** A database server that does not answer costs no verdict at this point. */
     const stallMs = stallTimeOf(this.options.spec);
@@ -165,7 +167,12 @@ export class EffectsPlayer {
     const { slots } = this;
     slots.limit = this.usefulJobs;
     if (!slots.tryTake()) await slots.wait();
-    return this.playOnFreeJob(part, needsNewProcess).finally(() => slots.free());
+    const played = this.playOnFreeJob(part, needsNewProcess);
+    this.underway.add(played);
+    return played.finally(() => {
+      this.underway.delete(played);
+      slots.free();
+    });
   }
 
   private async playOnFreeJob(part: Part, needsNewProcess: boolean): Promise<Run | undefined> {

@@ -14,17 +14,17 @@ import type { Level, TreeResult } from '../../harness/search/tree-search.ts';
 import type { CaseResult, ConformanceResult, SearchResult } from '../../properties/results/result.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
 import { parseCaseId, RULE, RULES, type RuleId } from '../check/rules/index.ts';
+import { lengthText } from '../file/lengths.ts';
 import { type Miss, missedIn } from '../file/lookups.ts';
 import { parsePoint } from '../history/points.ts';
+import { inOrderOfReport, unseen, unseenText } from '../history/unseen.ts';
 import { type Gap, gapsIn, unexercised } from './coverage.ts';
 import { failedCase, failureIdOf } from './failed-case.ts';
 import { withJump } from './jumps.ts';
 import { isAtPort, isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOnLevel } from './levels.ts';
+import { notSeenIn } from './not-seen.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
-import { isAboutUntestedPort, portLinesLeftOut } from './ports.ts';
 import type { Run } from './run.ts';
-import { COUNTED_SLEEPS, LATE_WORK, NO_JOB, ONE_CONSUMER, TIMELESS } from './scope.ts';
-import { withLimitsOfSqlite } from './sqlite-limits.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -68,14 +68,21 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
 
   const ruleCases = ruleCasesOf(tree, { plan, nodes, missed, gaps, blocker });
   const rows = ruleCases.map(({ id, title, hint }) => ({ id, title, hint, clauses: [parseCaseId(id).rule] }));
-  const isFullPass = failures.length === 0 && blocker === undefined && !gaps.some(({ isDecisive }) => isDecisive);
+  const isFullPass = failures.length === 0 && blocker === undefined && !gaps.some(({ whyNotJudged }) => whyNotJudged);
   const power = plan.powerLoss === true ? powerCoverageOf(nodes, whyNoPower) : undefined;
   const options = [
     ...(plan.isContained ? [] : ['--no-contain --yes-sandbox']),
     ...(power ? ['--power-loss'] : []),
     ...(plan.realTime ? ['--real-time'] : []),
   ];
-  const notedGaps = blocker === undefined ? gaps.filter(({ isDecisive }) => !isDecisive) : [];
+  const coveredMs = coveredMsOf(nodes);
+  const notSeen = inOrderOfReport([
+    ...(stop?.isBudget === true ? [unseen('budget', { why: stop.why })] : []),
+    ...(power?.limitations ?? []).map((text) => unseen('power', { text })),
+    ...(coveredMs < Infinity ? [unseen('short-horizon', { length: lengthText(coveredMs) })] : []),
+    ...notSeenIn(plan, nodes),
+    ...(blocker === undefined ? gaps.flatMap(({ note }) => note ?? []) : []),
+  ]);
   const result: ConformanceResult = {
     target: plan.target,
     ...(options.length > 0 && { options: options.join(' ') }),
@@ -101,12 +108,7 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
       ...timerWarningOf(nodes),
       ...portWarningOf(nodes),
     ],
-    unseen: [
-      ...(stop?.isBudget === true ? [`the schedules that did not run: ${stop.why}`] : []),
-      ...(power?.limitations ?? []),
-      ...withLimitsOfSqlite(limitationsOf(plan, nodes), nodes),
-      ...notedGaps.map(({ text }) => text),
-    ],
+    unseen: notSeen.map(unseenText),
     search: searchResultOf(plan, levels),
   };
   return { result, schedules: savedFailuresOf(tree, plan) };
@@ -157,8 +159,8 @@ function verdictWithoutFailure(id: string, { plan, nodes, missed, gaps, blocker 
   if (blocker !== undefined) return blocker;
   const neverCalled = missed.find((miss) => miss.id === `/effects/${name}`);
   if (neverCalled !== undefined) return { verdict: 'not applicable', why: neverCalled.text };
-  const gap = gaps.find(({ effect, isDecisive }) => isDecisive && effect === name);
-  if (gap !== undefined) return notJudged(gap.text);
+  const gap = gaps.find(({ effect, whyNotJudged }) => whyNotJudged && effect === name);
+  if (gap?.whyNotJudged !== undefined) return notJudged(gap.whyNotJudged);
   const isReplay = plan.only !== null;
   if (isReplay) return { verdict: 'passed' };
   return unexercised(id, nodes) ?? { verdict: 'passed' };
@@ -221,29 +223,18 @@ function portWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
     : [`messages that come only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
 }
 
-/** The limitations of the plan, corrected by what the runs have shown. */
-function limitationsOf(plan: EffectsPlan, nodes: readonly Node<Run>[]): readonly string[] {
-  const hasTwoConsumers = nodes.some(({ run }) => run.hasTwoConsumers);
-  const hasPointInJob = nodes.some(({ run }) => run.hasPointInJob);
-  const isRealTime = timeOf(nodes)?.mode === 'real';
-  const isLeftOut = portLinesLeftOut(nodes);
-  const limitations = plan.limitations
-    .filter((each) => !isLeftOut(each))
-    .filter((each) => each !== ONE_CONSUMER || !hasTwoConsumers)
-    .filter((each) => each !== NO_JOB || !hasPointInJob)
-    .filter((each) => each !== (isRealTime ? COUNTED_SLEEPS : LATE_WORK));
-  if (!nodes.some(({ run }) => run.hasBackground)) return limitations;
-  /** A program that works in the background has timers, so what is not seen of them moves up, behind the ports. */
-  const isUrgent = (each: string) => isAboutUntestedPort(each) || each === TIMELESS || each === LATE_WORK;
-  return [...limitations.filter(isUrgent), ...limitations.filter((each) => !isUrgent(each))];
-}
+/** Infinite unless the clock has left a loop of sleeps unfinished. */
+const coveredMsOf = (nodes: readonly Node<Run>[]): number =>
+  nodes.reduce((least, { run }) => Math.min(least, run.coveredMs ?? Infinity), Infinity);
 
 /** If one run was in real time, the search is as weak as that. Undefined for the runs of a release that had no horizon. */
 function timeOf(nodes: readonly Node<Run>[]): SearchResult['time'] {
   const { horizonMs, whyRealTime: why } =
     (nodes.find(({ run }) => run.whyRealTime !== undefined) ?? nodes[0])?.run ?? {};
   if (horizonMs === undefined) return undefined;
-  return why === undefined ? { mode: 'virtual', horizonMs } : { mode: 'real', horizonMs, why };
+  return why === undefined
+    ? { mode: 'virtual', horizonMs: Math.min(horizonMs, coveredMsOf(nodes)) }
+    : { mode: 'real', horizonMs, why };
 }
 
 function searchResultOf(plan: EffectsPlan, levels: readonly Level<Run>[]): SearchResult {

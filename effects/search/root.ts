@@ -5,7 +5,8 @@
 import { pooled } from '../../harness/search/pooled.ts';
 import { type Point, shapeOf } from '../../harness/search/tree.ts';
 import { concurrentRequestsFor, needsPreparation } from '../drivers/concurrent-requests.ts';
-import { missedIn } from '../file/lookups.ts';
+import { STORES } from '../file/flow-schema.ts';
+import { type Miss, missedIn } from '../file/lookups.ts';
 import type { Action, Spec } from '../file/spec.ts';
 import { parsePoint } from '../history/points.ts';
 import { type Play, playAtBaseGaps, withLaterGaps } from './gap-search.ts';
@@ -27,7 +28,7 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
   if (runs.length < actions.length) return undefined;
 
   const failed = runs.find((run) => !hasPassed(run));
-  if (failed !== undefined) return excusedIfMisspelt(failed, runs);
+  if (failed !== undefined) return excusedIfMisspelt(failed, runs, spec);
   const atBaseGaps = joined(runs);
   /** Only the jobs that have run an action are used, since any other would first have to start its own process. */
   const startedJobs = Math.min(jobs, actions.length);
@@ -40,10 +41,23 @@ const pollingTransactionsOf = (runs: readonly Run[]): string[] => [
   ...new Set(runs.flatMap(({ pollingTransactions = [] }) => pollingTransactions)),
 ];
 
-/** A program that fails without faults is not blamed if the file has a name, likely misspelt, that none of the runs has found. */
-function excusedIfMisspelt(failed: Run, runs: readonly Run[]): Run {
+/**
+ * Whether a name that no run has found may be the reason for a violation. What is counted at a provider depends on no store and no
+ * record, and a store that nobody uses doubles nothing.
+ */
+function mayExplain({ id }: Miss, { rule, effect }: Run['harms'][number], { effects, books }: Spec): boolean {
+  const [, member = ''] = id.split('/');
+  const isAboutStore = STORES.some((store) => store === member);
+  const isAtProvider =
+    effects.some(({ name, at }) => name === effect && at !== undefined) && !books.some(({ name }) => name === effect);
+  if (isAtProvider) return !isAboutStore && member !== 'books' && member !== 'always';
+  return !isAboutStore || rule !== 'SAGA-DOUBLE';
+}
+
+/** A program that fails without faults is not blamed if a name in the file, likely misspelt, may explain all its violations. */
+function excusedIfMisspelt(failed: Run, runs: readonly Run[], spec: Spec): Run {
   const names = { found: runs.flatMap((run) => run.names.found), missed: failed.names.missed };
-  const [miss] = missedIn([names]);
+  const miss = missedIn([names]).find((each) => failed.harms.every((finding) => mayExplain(each, finding, spec)));
   if (miss?.isDecisive !== true || failed.broken.length === 0) return { ...failed, names };
   const finding = failed.harms.find(({ rule }) => rule === 'EFFECT-WORKS');
   const consequence = finding === undefined ? '' : `. It may only follow from this: ${finding.harm}; ${finding.cause}`;
@@ -129,6 +143,8 @@ function joined(runs: readonly Run[]): Run | undefined {
       exercised: runs.flatMap(({ exercised = [] }) => exercised),
       writers: runs.flatMap(({ writers = [] }) => writers),
       idle: runs.flatMap(({ idle = [] }) => idle),
+      unseen: runs.flatMap(({ unseen = [] }) => unseen),
+      idleSleepsMs: runs.flatMap(({ idleSleepsMs = [] }) => idleSleepsMs),
       jobs: runs.flatMap(({ jobs }) => jobs),
       hasBackground: runs.some(({ hasBackground }) => hasBackground),
       tables: Object.assign({}, ...runs.map(({ tables }) => tables)),

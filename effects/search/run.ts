@@ -15,6 +15,7 @@ import { caseId, RULES } from '../check/rules/index.ts';
 import { lookedUpSchema } from '../file/lookups.ts';
 import { gapsSchema } from '../history/gaps.ts';
 import { isAtTransaction } from '../history/points.ts';
+import { unseenSchema } from '../history/unseen.ts';
 
 /** A call or a statement that has made an effect. */
 const writerSchema = z.object({
@@ -121,6 +122,10 @@ export const runSchema = playedSchema.extend({
   isProblemLate: z.boolean().optional(),
   /** Why it was run in real time. */
   whyRealTime: z.string().optional(),
+  /** Only of the run without faults: how long those sleeps were that the clock has skipped. */
+  idleSleepsMs: z.array(z.number()).optional(),
+  /** The clock has followed a new loop of sleeps only for so long after the fault. */
+  coveredMs: z.number().optional(),
   /** In real time, that is `limits.repairMs`. */
   horizonMs: z.number().optional(),
   /** Only of a program that has a database of SQLite in its folder. `whyNot` is only in the run without faults. */
@@ -141,6 +146,8 @@ export const runSchema = playedSchema.extend({
   /** Whose fault it is if the run has no verdict. */
   blame: z.enum(FAULTS).nullable(),
   warnings: z.array(z.string()),
+  /** What it has met, and could not test. */
+  unseen: z.array(unseenSchema).optional(),
   /** The trace, only of a run that failed. */
   story: z.array(rowSchema),
   /** For each action, its changes at providers and its writes, in words. `nearest.ts` compares these between two runs. */

@@ -3,6 +3,7 @@
  * them. Failures are then replayed to sharpen their causes (`tracing.ts`), and all runs become one result (`result.ts`).
  */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { DriverOptions } from '../../harness/search/driver.ts';
 import { type Injection, scheduleText } from '../../harness/search/faults.ts';
 import type { Node } from '../../harness/search/tree.ts';
@@ -102,6 +103,10 @@ class Progress {
     this.jobs = jobs;
   }
 
+  get hasFailure(): boolean {
+    return this.failedSchedules > 0;
+  }
+
   readonly isEnough = (): boolean => {
     const { budgetMs = Infinity, maxFailures = Infinity } = this.options;
     if (this.failedCases.size >= maxFailures) this.stop ??= { why: 'enough failures were found', isBudget: false };
@@ -126,6 +131,9 @@ class Progress {
   };
 }
 
+/** The command has 5 s after SIGTERM. What is not cleared up in this time goes on beside the report, or is left to the janitor. */
+const CLEARING_MS = 2_000;
+
 export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
   const { spec, here, journal, part, signal } = options;
   /** Without a network namespace for each, two runs cannot both use a fixed port. */
@@ -148,9 +156,13 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
     signal,
   });
   const progress = new Progress(options, jobs);
+  /** Whoever ends the search may not wait long for its report, so neither a run nor the clearing up may hold that back. */
+  const ended = new Promise<undefined>((resolve) => signal?.addEventListener('abort', () => resolve(undefined)));
+  const play: typeof player.play = (...run) => Promise.race([player.play(...run), ended]);
+  const overdue = ended.then(() => sleep(CLEARING_MS, undefined, { ref: false }));
+  const unlessOverdue = <T>(work: Promise<T>) => (progress.hasFailure ? Promise.race([work, overdue]) : work);
   try {
     const { isEnough, played } = progress;
-    const { play } = player;
     const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, part, jobs, play, isEnough, played });
     const stop = signal?.aborted === true ? { why: String(signal.reason), isBudget: false } : progress.stop;
     const tracedTree = await traced(tree, { journal, jobs }, (schedule, root, record) =>
@@ -158,9 +170,10 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
     );
     const whyNoPowerLoss = supervisor !== undefined && 'whyNot' in supervisor ? supervisor.whyNot : undefined;
     const { result, schedules } = resultOf(plan, tracedTree, stop, whyNoPowerLoss);
-    return { result: { ...result, oddities: [...(await player.takeServerChanges()), ...result.oddities] }, schedules };
+    const serverChanges = (await unlessOverdue(player.takeServerChanges())) ?? [];
+    return { result: { ...result, oddities: [...serverChanges, ...result.oddities] }, schedules };
   } finally {
-    await player.close();
+    await unlessOverdue(player.close());
   }
 }
 

@@ -29,6 +29,7 @@ export async function playWithSequels(part: Part, play: Play): Promise<Run | und
   }
   return {
     ...plain,
+    coveredMs: [plain, ...runs].find(({ coveredMs }) => coveredMs !== undefined)?.coveredMs,
     warnings: [...new Set(runs.flatMap(({ warnings }) => warnings))],
     exercised: [...new Set([plain, ...runs].flatMap(({ exercised = [] }) => exercised))],
   };

@@ -25,6 +25,7 @@ import { newsIn } from '../history/news.ts';
 import { exchangeAt, parsePoint, placeOfStatement, statementAt } from '../history/points.ts';
 import { hasWritten } from '../history/statements.ts';
 import { isClockStep } from '../history/time.ts';
+import { inOrderOfReport, type Unseen, unseen } from '../history/unseen.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import { writersIn } from './coverage.ts';
 import { problemOf, reportUnnamedItems, unknownReadText } from './problems.ts';
@@ -70,6 +71,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     unjudged: problem === undefined ? null : scrubbed(problem.message),
     blame: problem?.fault ?? null,
     warnings: [...new Set([...(context.database?.warnings ?? []), ...warnings])].map(scrubbed),
+    unseen: unseenIn(context, scrubbed),
     idle: idleCallsOf(context).map(scrubbed),
     names: { found, missed: missed.map((miss) => ({ ...miss, text: scrubbed(miss.text) })) },
     ...writesOf(context, history, scrubbed),
@@ -81,7 +83,8 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     orders: recording.ordersByEffect ?? {},
     ...(isFaultless && { requestMs: Object.fromEntries(context.requestMs), gaps: context.gaps }),
     ...(context.schedule.length === 0 && requestsOf(history)),
-    ...(isFaultless && { unknownTimerReads }),
+    ...(isFaultless && { unknownTimerReads, idleSleepsMs: scheduler.loops.skippedLengthsMs }),
+    coveredMs: scheduler.loops.coveredMs,
     ...(problem !== undefined &&
       (context.isProblemLate || (isFaultless && unknownTimerReads.length > 0)) && { isProblemLate: true }),
     ...(scheduler.isVirtual && context.unanswered.size > 0 && { mayAskLater: true }),
@@ -94,6 +97,15 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
       time: { jumpMs: time?.jumpMs, turnMs: time?.turnMs, hasSkipped: maySkipMatter(context, violations) },
     }),
   };
+}
+
+function unseenIn(context: RunContext, scrubbed: Scrub): Unseen[] {
+  const unanswered = context.scheduler.isVirtual ? [] : [...context.unanswered];
+  const lines = inOrderOfReport([...unanswered.map((request) => unseen('unanswered', { request })), ...context.unseen]);
+  return lines.map(({ code, facts }) => ({
+    code,
+    facts: Object.fromEntries(Object.entries(facts).map(([name, fact]) => [name, scrubbed(fact)])),
+  }));
 }
 
 function firstOfEachCase(violations: readonly Violation[]): readonly Violation[] {

@@ -1,7 +1,7 @@
 /** What the search finds with a clock, and what it says without one. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { provideLibrary } from '../../../effects/clock/compiled.ts';
-import { TIMELESS } from '../../../effects/search/scope.ts';
+import { unseen, unseenText } from '../../../effects/history/unseen.ts';
 import { failedIn, flat, only, reasonIn, script, tester } from '../tested.ts';
 import { BASE, twin } from './files.ts';
 
@@ -82,7 +82,7 @@ describe('a job that waits for an age', () => {
     const { exitCode, result } = await tested(file);
     expect(exitCode).toBe(0);
     expect(result.oddities.join()).toMatch(/"recover" never changed anything.*"clock"/);
-    expect(result.unseen).toContain(TIMELESS);
+    expect(result.unseen).toContain(unseenText(unseen('timers')));
   });
 });
 

@@ -64,6 +64,14 @@ describe('behind a circuit breaker', () => {
     expect(failedIn(result), text).toEqual(['SAGA-DOUBLE.charge']);
   });
 
+  test('in real time, the report says first that the request stayed open', async () => {
+    const { result, text } = await tested(till('breaker,no-key', { actions: { pay } }, '300'), {
+      ...options,
+      realTime: true,
+    });
+    expect(result.unseen[0], text).toContain('a late retry of pay, which got no clear response');
+  });
+
   test('a charge with a key passes without a warning', async () => {
     const { exitCode, result, text } = await tested(till('breaker', IN_TURN, '10'), options);
     expect([exitCode, result.oddities], text).toEqual([0, []]);

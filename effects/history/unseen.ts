@@ -1,0 +1,117 @@
+/**
+ * What a pass says nothing about, which a report lists under "Not seen". Each line is a code with facts, and `{name}` in its text
+ * stands for a fact. A code keeps its meaning once it is released. A report has the lines in the order of this file.
+ */
+import * as z from 'zod';
+
+/** What a search has met in this program or its file, and has not tested. */
+const MET = {
+  unanswered:
+    'a late retry of {request}, which got no clear response after a fault: in real time the client gives up after a second, so a lock or a circuit breaker may hide a double',
+  budget: 'the schedules that did not run: {why}',
+  power: '{text}',
+  'short-horizon':
+    'what the program does later than {length} after a fault: it began a loop of short sleeps, of which the clock followed only a part',
+  'inner-port':
+    'faults at calls between the processes of the program: one listens on {port}, which the file does not name',
+  'port-without-faults': 'faults at port {port} ("allow"): none was injected there',
+  'port-left-out': 'faults at port {port} ("allow"): {why}',
+  socket: 'faults at the socket {path} ("allow"): only ports get them',
+  'counted-by-responses':
+    'a second {effect} under the same id: only the responses of {service} were counted. Add a book "{effect}" that reads its records',
+  'never-killed': 'a restart of {service}: no kill hits a service with "run"',
+  'sqlite-unwatched': 'races and kills at the transactions of SQLite, since {why}',
+  'sqlite-lock-kept':
+    'races and kills at the later transactions of SQLite in {database}: the program never gave up its write lock, as under locking_mode=exclusive',
+  'sqlite-no-transaction':
+    'races and kills at the transactions of SQLite: none was seen to write during a request or a job. The harness sees only writes by pwrite to a journal or a WAL in {dir}',
+  'sqlite-unread-rival':
+    'races at the transactions of SQLite: the server did not read the second request while one was held, as if one thread served both',
+  'sqlite-too-many':
+    'faults at some transactions of SQLite: only the first {most} of an action get them, and {inBackground} in the background',
+  'sqlite-unsteady': 'faults at some transactions of SQLite, which come only in some runs',
+  'unheld-statement':
+    'a race inside "{statement}", which may check and act in one, as a trigger does: MySQL cannot be held before it commits that',
+  timers: 'timeouts, leases and keys that run out during a request or a job: that needs "clock" in the file',
+  'late-work':
+    'what the program does after a pause of more than limits.settleMs, or of limits.repairMs after a fault in the background',
+  'no-job': 'faults at the worker: within the horizon, the harness saw only polls of it, or nothing',
+  'one-consumer':
+    'a race between two consumers, which was not tried: the worker took one job at a time. If several instances may run, write "workers": 2',
+  'unknown-callers': 'races with the worker: only Linux tells which calls are its own',
+  uncontained: 'what else the program reached: it was not contained',
+  guessed: 'whether the lines of the file under "guessed" are true',
+  client: "the client's own checks and retries: the harness sent {requests}",
+  'selected-faults': 'all faults but {faults}',
+  'excluded-faults': 'the faults that the file leaves out: {faults}',
+  'excluded-races': 'a second request after time has passed, which also needs {faults}',
+  'running-server': 'kills: the server was running already',
+  'ignored-statements': 'faults at the statements that the file ignores',
+  'unseen-writes': 'faults at the writes that make {what}: the harness saw none of them',
+  'deeper-writes': 'faults at {calls}: only a fault leads there, so that takes a greater --depth',
+  'excluded-writes': 'faults at {calls}, which made {what}: all that apply there are left out',
+  'port-by-size':
+    "at port {port}, where no message had the order's id: faults at what the server sends unasked, or after the first {most} messages",
+} as const;
+
+/** The limits of the method, which hold for every program of its kind. */
+const GENERAL = {
+  'long-timers':
+    'timers of more than {clock}, clocks that differ, a job that misses its turn, and faults at statements that a timer sends',
+  'long-waits': "a call that waits for more than {wait}, and a client's repeat after {repeat}",
+  'between-writes': '{what} between two writes of the program: {faults} are injected only at its calls to {places}',
+  'beyond-sqlite':
+    'a race that needs a commit between a transaction of SQLite and the next read, or two threads on one connection; errors of SQLite; races and kills between writes to other files',
+  'script-races': 'races between two statements: rivals need "actions"',
+  timeouts: MET.timers,
+  'blocking-pop':
+    "a kill between the worker's blocking pop and its next write to Redis, or the loss of that write: many queues lose the job there",
+  'inside-statements': 'races and kills inside {what} or a query of several statements',
+  'port-by-order':
+    "at port {port}, faults at messages that neither have the order's id nor follow it, or after the first {most}",
+  'longer-orders':
+    'three requests that meet; and the later actions of an order after two faults, or after it has met another request',
+  'cold-process': 'faults that need a process which has served nobody yet: "serve": { "fresh": true }',
+  mocks: 'whether the real {services} {are} like the mock',
+  amounts: 'amounts, except at providers whose effects name their "amount"',
+  'uncounted-writes': 'writes that the file does not count{more}',
+  'counted-sleeps':
+    'a timeout that the program adds up from many short sleeps: the steps of the clock skip some of them',
+  repairs: 'repairs by {what}: the file has no "recover"',
+  'strict-profile': "the draft's strict profile, which needs a log and handles",
+  /** A line of an earlier release that has no code. */
+  other: '{text}',
+} as const;
+
+const TEXTS = { ...MET, ...GENERAL };
+export type UnseenCode = keyof typeof TEXTS;
+const CODES = Object.keys(TEXTS) as UnseenCode[];
+
+export const unseenSchema = z.object({ code: z.enum(CODES), facts: z.record(z.string(), z.string()) });
+export type Unseen = z.infer<typeof unseenSchema>;
+
+export const unseen = (code: UnseenCode, facts: Readonly<Record<string, string | number>> = {}): Unseen => ({
+  code,
+  facts: Object.fromEntries(Object.entries(facts).map(([name, fact]) => [name, String(fact)])),
+});
+
+export const isGeneral = ({ code }: Unseen): boolean => Object.hasOwn(GENERAL, code);
+
+export const unseenText = ({ code, facts }: Unseen): string =>
+  TEXTS[code].replace(/\{(\w+)\}/g, (whole, name: string) => facts[name] ?? whole);
+
+/** Each line once. */
+export const inOrderOfReport = (lines: readonly Unseen[]): readonly Unseen[] =>
+  [...new Map(lines.map((line) => [unseenText(line), line])).values()].toSorted(
+    (a, b) => CODES.indexOf(a.code) - CODES.indexOf(b.code),
+  );
+
+/** The plans of releases up to 0.6 have only the texts. */
+export function unseenOfText(text: string): Unseen {
+  for (const code of CODES.filter((each) => TEXTS[each] !== '{text}')) {
+    const pattern = TEXTS[code].replace(/[().]/g, '\\$&').replace(/\{(\w+)\}/g, '(?<$1>.*)');
+    const match = new RegExp(`^${pattern}$`, 's').exec(text);
+    if (match !== null) return unseen(code, match.groups);
+  }
+  return unseen('other', { text });
+}
