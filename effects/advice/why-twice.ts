@@ -14,7 +14,9 @@ export function whyTwice(evidence: Evidence, isDoubled: (call: CallEvent) => boo
   if (first === undefined || second === undefined) return UNEXPLAINED;
   if (evidence.isFaultless) return withoutFaults(evidence, first, second);
 
-  const when = whenSentAgain(evidence, first, second);
+  /** A retry that the service has recognized did no harm, so the cause lies in what followed it. */
+  const isHarmlessRetry = (call: CallEvent) => call.isReplay && call.label === first.label && call.outcome === 'ok';
+  const when = whenSentAgain(evidence, evidence.callsBetween(first, second).findLast(isHarmlessRetry) ?? first, second);
   const placeOfKey = evidence.context.service?.key;
   if (placeOfKey === undefined) return atServiceWithoutKeys(evidence, first, second, when);
   const facts = { when, place: placeOfKey, service: evidence.service, sent: second.otherKey ?? '' };

@@ -70,7 +70,7 @@ export class SleepLoops {
   /** The fault `time-passes` has its own search for the size of its steps. */
   private isFollowed({ lengthMs }: Timer): boolean {
     const { spec, faults, grain, root, time } = this.run;
-    const hasBegun = root === undefined ? faults.firstTriedAt < Infinity : faults.injectedCount > 0;
+    const hasBegun = grain === 'exact' ? faults.firstTriedAt < Infinity : faults.injectedCount > 0;
     if (!hasBegun || time?.jumpMs !== undefined || this.sinceFaultMs >= nearHorizonOf(spec)) return false;
     const isIdle = root?.idleSleepsMs?.some((idleMs) => areAlike(lengthMs, idleMs)) ?? true;
     return isIdle ? grain === 'exact' && lengthMs >= SHORTEST_IDLE_MS : lengthMs >= SHORTEST_NEW_MS;

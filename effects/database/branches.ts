@@ -22,6 +22,25 @@ export function branchStepOf(shape: string): Branch['step'] | undefined {
 /** The xid as the statement spells it. It consists of literals only. */
 export const xidIn = (text: string): string | undefined => VERB_AND_XID.exec(text)?.[4];
 
+const ESCAPED: Readonly<Record<string, string>> = { 0: '\0', b: '\b', n: '\n', r: '\r', t: '\t', Z: '\x1a' };
+const QUOTED = /(x?)((?:'(?:[^'\\]|\\.)*')+)/gis;
+const XA_WITH_STRINGS = new RegExp(`\\bxa\\s+\\w+(?:[\\s,]*(?:_binary\\s*)?${QUOTED.source}){1,2}`, 'gis');
+
+/** The text of a query of MySQL. An xid may be any bytes, which UTF-8 would garble, so its strings are put into hexadecimal. */
+export function textWithExactXids(query: Buffer): string {
+  const inHex = (literal: string, hexPrefix: string, quoted: string) => {
+    if (hexPrefix !== '' || /^'[\w .:-]*'$/.test(quoted)) return literal;
+    const bytes = quoted.slice(1, -1).replace(/''|\\(.)/gs, (_, escaped = "'") => ESCAPED[escaped] ?? escaped);
+    return `0x${Buffer.from(bytes, 'latin1').toString('hex')}`;
+  };
+  const raw = query.toString('latin1');
+  if (!/^\s*(\/\*.*?\*\/\s*)?xa\s/i.test(raw)) return query.toString();
+  const exact = raw.replace(XA_WITH_STRINGS, (step) =>
+    step.replace(QUOTED, inHex).replace(/_binary\s*(?=0x|x?')/gi, ''),
+  );
+  return Buffer.from(exact, 'latin1').toString();
+}
+
 function bytesOf(literal: string): Buffer {
   const [, hex] = /^(?:0x|x')([\da-f]*)'?$/i.exec(literal) ?? [];
   return hex === undefined ? Buffer.from(literal.replace(/^e?['"]|['"]$/gi, '')) : Buffer.from(hex, 'hex');

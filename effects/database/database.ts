@@ -228,6 +228,7 @@ export class Database extends Store {
     /** A worker that is starting may still be running its migrations. */
     if (run.polls.isLearningRoutine) copy?.forgetRoutines();
     const further = copy?.name === this.first ? undefined : copy?.name;
-    return this.names.nameOf(text, { transaction, routines: routines ?? new Set(), further }, run);
+    const reachable = this.server.written.kind === 'mysql' ? this.further : [];
+    return this.names.nameOf(text, { transaction, routines: routines ?? new Set(), further, reachable }, run);
   }
 }

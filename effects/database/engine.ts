@@ -32,6 +32,8 @@ export interface Statement {
   readonly conflict?: ((isCommit: boolean) => Promise<unknown>) | undefined;
   /** It only marks a step of an XA branch. A conflict shows at the statements inside the branch, so the search tries none here. */
   readonly isXaVerb?: boolean;
+  /** Only where a statement can commit the transaction that it is in, as a procedure of MySQL can. Asked after its response. */
+  readonly hasEndedTransaction?: (() => boolean) | undefined;
 }
 
 /** Watches one connection to a server that has other databases. */
@@ -103,7 +105,7 @@ export interface Engine {
   copyRows(link: Link, from: string, to: string): Promise<void>;
   /** The settings with which a connection can write rows in any order, and does not wait long for a lock. */
   readonly unguarded: readonly string[];
-  /** The query for the `name` of each function that the program has made, and that may write. */
+  /** The query for the `name` of each function that the program has made, and that may write; and `trigger on` each table that has one. */
   readonly routines: string;
   /** Also while it has connections. */
   drop(admin: Link, name: string): Promise<void>;

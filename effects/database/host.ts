@@ -7,6 +7,7 @@ import type { Scheduler } from '../clock/scheduler.ts';
 import type { Lookups } from '../file/lookups.ts';
 import type { Spec } from '../file/spec.ts';
 import type { Branch, Event, Phase } from '../history/events.ts';
+import type { Unseen } from '../history/unseen.ts';
 import type { FaultPath } from '../messages/fault-path.ts';
 import type { Arrival } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
@@ -17,7 +18,12 @@ export interface Host {
   readonly spec: Spec;
   readonly site: Site;
   readonly schedule: readonly { readonly at: string; readonly fault: FaultName }[];
-  readonly deployment: { readonly credentials: { add(secret: string): void }; callerOf(socket: Socket): Instance };
+  readonly deployment: {
+    readonly credentials: { add(secret: string): void };
+    callerOf(socket: Socket): Instance;
+    senderOf(socket: Socket): string | undefined;
+  };
+  readonly unseen: Unseen[];
   readonly lookups: Lookups;
   readonly root: { readonly points: readonly Point[] } | undefined;
   readonly path: FaultPath;
@@ -35,6 +41,7 @@ export interface Host {
     noticeCall(place: string): void;
     noticeChange(place: string): void;
     noticeCommit(fingerprint: string): void;
+    isPollOfSender(place: string, senderOf: () => string | undefined): boolean;
     isKnownPoll(fingerprint: string): boolean;
     /** The worker is running, and no job can have been queued yet. */
     readonly isLearningRoutine: boolean;
@@ -51,6 +58,9 @@ export interface Named {
   readonly label: string;
   readonly kind: Kind;
   readonly tables: readonly string[];
+  readonly databases?: readonly string[] | undefined;
+  /** Its text does not rule out that it commits. */
+  readonly mayCommit?: boolean;
   readonly branch?: Branch;
   /** It is a worker's first write to Redis since a blocking command has removed a job, which now exists only in that worker. */
   readonly followsPop?: boolean;

@@ -5,6 +5,7 @@
  */
 import type { Socket } from 'node:net';
 import type { StatementResponse } from '../history/events.ts';
+import { textWithExactXids } from './branches.ts';
 import type { Passage } from './engine.ts';
 import { nextBytes, onMessages, Relay } from './relay.ts';
 
@@ -25,6 +26,9 @@ const [SHUTDOWN, LOCK_TIMEOUT, DEADLOCK, PROGRESS] = [1053, 1205, 1213, 0xffff];
 const XA_VERB = /(?:^|;|\*\/)\s*xa\s+(\w+)/gi;
 /** These commit the transaction that is open. */
 const COMMITS = /^\s*(set\b[^;]*\bautocommit\s*=\s*(1|on|true)\b|begin\s*;?$|start transaction|(un)?lock tables?\b)/i;
+
+/** A row of one column that is NULL or 0, in hexadecimal. */
+const BLANK_ROWS = ['fb', '0130'];
 
 const sizeOf = (bytes: Buffer): number | undefined => (bytes.length < 4 ? undefined : bytes.readUIntLE(0, 3) + 4);
 
@@ -105,6 +109,7 @@ export function passMysql({ near, far, enter, guard, deal }: Passage): void {
   let isInBranch = false;
   /** The latest answer had a result without a row. */
   let isEmpty = false;
+  let isBlank = false;
   let awaited: ((message: Buffer | undefined) => void) | undefined;
   const relay = new Relay(near, far);
   /** Resolves with the first packet of the answer, once one has come that `isLast`. */
@@ -152,6 +157,7 @@ export function passMysql({ near, far, enter, guard, deal }: Passage): void {
         return isSendingFile;
       }
       if (part !== 'head' && type !== END) {
+        isBlank = !hasRow && BLANK_ROWS.includes(message.toString('hex', 4, 8));
         hasRow ||= columnsLeft-- <= 0;
         isEmpty &&= !hasRow;
         return hasRow && !mayHaveSeveral;
@@ -167,7 +173,8 @@ export function passMysql({ near, far, enter, guard, deal }: Passage): void {
     const first = await exchange(bytes, following(/;\s*\S|\bcall\b/i.test(text)));
     if (first === undefined) return { kind: 'other', text: 'the connection closed' };
     if (first[4] === ERROR) return { kind: 'error', text: `error ${first.readUInt16LE(5)}` };
-    if (first[4] !== OK) return { kind: 'value', text: 'rows', ...(isEmpty && { rowCount: 0 }) };
+    if (first[4] !== OK)
+      return { kind: 'value', text: 'rows', ...(isEmpty && { rowCount: 0 }), ...(isBlank && { isBlank }) };
     /** From 251 on, this byte is not the count but the beginning of a longer number, which is not read. */
     const rowCount = first[5] ?? 0;
     return rowCount < 251 ? { kind: 'ok', text: `OK ${rowCount}`, rowCount } : { kind: 'ok', text: 'OK' };
@@ -205,7 +212,8 @@ export function passMysql({ near, far, enter, guard, deal }: Passage): void {
     }
     if (command === RESET) return send(message, true);
     if ([QUERY, EXECUTE, EXECUTE_BATCH].includes(command)) {
-      const text = command === QUERY ? message.toString('utf8', 5) : (prepared.get(message.readUInt32LE(5)) ?? '');
+      const text =
+        command === QUERY ? textWithExactXids(message.subarray(5)) : (prepared.get(message.readUInt32LE(5)) ?? '');
       const isInTransaction = (status & IN_TRANSACTION) !== 0 || (status & AUTOCOMMIT) === 0;
       const isCommit = (status & IN_TRANSACTION) !== 0 && COMMITS.test(text);
       const xaVerb = [...text.matchAll(XA_VERB)].at(-1)?.[1];
@@ -217,6 +225,7 @@ export function passMysql({ near, far, enter, guard, deal }: Passage): void {
         fail,
         conflict: isInBranch ? lockTimeout : deadlock,
         isXaVerb: xaVerb !== undefined,
+        hasEndedTransaction: isInBranch ? undefined : () => (status & IN_TRANSACTION) === 0,
       });
     }
     const first = await exchange(

@@ -152,7 +152,8 @@ export const MYSQL: Engine = {
   },
   copyRows,
   unguarded: [UNCHECKED, 'set innodb_lock_wait_timeout = 1, lock_wait_timeout = 1'],
-  routines: 'select routine_name as name from information_schema.routines where routine_schema = database()',
+  routines: `select routine_name as name from information_schema.routines where routine_schema = database()
+    union select concat('trigger on ', event_object_table) from information_schema.triggers where trigger_schema = database()`,
   async drop(admin, name) {
     const others = `select id from information_schema.processlist where db = '${name}' and id <> connection_id()`;
     for (const { id } of await admin.rows(others)) await admin.rows(`kill ${id}`).catch(() => {});

@@ -4,7 +4,16 @@ import type { Branch } from '../history/events.ts';
 import { parsePoint, placeOfStatement } from '../history/points.ts';
 import { branchIdOf, branchStepOf, transactionIdOf, xidIn } from './branches.ts';
 import type { Host, Named } from './host.ts';
-import { isCompound, kindOf, nameOf, type Routines, shapeOf, type Tables, tablesOf } from './statements.ts';
+import {
+  isCompound,
+  kindOf,
+  nameOf,
+  type Routines,
+  shapeOf,
+  staysInTransaction,
+  type Tables,
+  tablesOf,
+} from './statements.ts';
 import type { Transaction } from './transactions.ts';
 
 /** The connection on which a statement has come. */
@@ -13,6 +22,8 @@ interface Connection {
   readonly routines: Routines;
   /** The name of its database, unless that is the first. */
   readonly further: string | undefined;
+  /** In MySQL, a statement can reach each of the further databases by its name. */
+  readonly reachable: readonly string[];
 }
 
 export class StatementNames {
@@ -26,7 +37,7 @@ export class StatementNames {
     this.dialect = dialect;
   }
 
-  nameOf(text: string, { transaction, routines, further }: Connection, { schedule, scrubbed }: Host): Named {
+  nameOf(text: string, { transaction, routines, further, reachable }: Connection, { schedule, scrubbed }: Host): Named {
     const scrubbedShapeOf = (statement: string) => shapeOf(scrubbed(statement), this.dialect);
     const shape = scrubbedShapeOf(text);
     const whereText = further === undefined ? '' : ` (in ${further})`;
@@ -41,15 +52,20 @@ export class StatementNames {
     /** A query that writes and commits has a name of its own, so it is told from others as any statement is. */
     const committedTables = kind === 'commit' ? tablesOf(shape, 'write').names : [];
     const isBareCommit = kind === 'commit' && committedTables.length === 0;
-    const ownFingerprint = () => `${transaction.fingerprint(scrubbedShapeOf)}${whereText}`;
+    const ownFingerprint = () => `${transaction.fingerprint(scrubbedShapeOf, routines)}${whereText}`;
     const commit = { call: placeOfStatement('database', `commit of ${label}`), label: `commit of ${label}` };
     /** A stored failure may name the commit of a `with` that only reads. */
     const isHeld = isCompound(shape, routines) || schedule.some(({ at }) => parsePoint(at).place === commit.call);
+    const qualifiers = [...shape.matchAll(/([\w$-]+)`?\./g)].map(([, name]) => name);
+    const reached = reachable.filter((name) => qualifiers.includes(name));
+    const ownDatabases = further === undefined ? undefined : [further];
     return {
       call: placeOfStatement('database', label),
       label,
       kind,
       tables: this.tables.get(label)?.names ?? committedTables,
+      databases: reached.length > 0 ? reached : ownDatabases,
+      mayCommit: kind === 'write' && !staysInTransaction(shape),
       ...(branch && { branch }),
       ...(isBareCommit && { transaction: this.fingerprintOf(ownFingerprint(), branch) }),
       ...(isHeld && { commit }),

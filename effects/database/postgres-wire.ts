@@ -98,7 +98,17 @@ interface Awaited {
   readonly heard: RegExp;
   readonly last: string;
   response: StatementResponse;
+  /** Undefined until a row has come. */
+  isBlank?: boolean;
   done(response: StatementResponse): void;
+}
+
+/** Whether a row has one column, which is null, empty, 0 or false, as text or in binary. */
+function isBlank(row: Buffer): boolean {
+  const value = row.subarray(11);
+  return (
+    row.readInt16BE(5) === 1 && (value.every((byte) => byte === 0) || /^[0f]$/.test(value.toString('latin1', 0, 2)))
+  );
 }
 
 const TAG_WITH_ROW_COUNT = /^(SELECT|UPDATE|DELETE|MERGE|INSERT 0) (\d+)$/;
@@ -166,7 +176,9 @@ export function passPostgres({ near, far, enter, guard, deal }: Passage): void {
     if (type === 'E') isSkipping = true;
     if (type === 'Z') [block, isSkipping] = [message[5] === 0x49 ? 'none' : 'explicit', false];
     if (awaited === undefined) return;
-    if (type === 'C') awaited.response = responseOfTag(textsIn(message)[0] ?? '');
+    if (type === 'D') awaited.isBlank = awaited.isBlank === undefined && isBlank(message);
+    if (type === 'C')
+      awaited.response = { ...responseOfTag(textsIn(message)[0] ?? ''), ...(awaited.isBlank && { isBlank: true }) };
     if (type === 'E') awaited.response = { kind: 'error', text: `error ${fieldIn(message, 'C')}` };
     if (!awaited.last.includes(type)) return;
     awaited.done(awaited.response);

@@ -147,8 +147,10 @@ export const POSTGRES: Engine = {
     await link.rows(`insert into ${to} (${stored}) overriding system value select ${stored} from ${from}`);
   },
   unguarded: ["set session_replication_role = replica; set lock_timeout = '1s'"],
-  routines: `select proname as name from pg_proc join pg_namespace n on n.oid = pronamespace
-    where provolatile = 'v' and nspname !~ '^(pg_|information_schema$)'`,
+  routines: `select proname::text as name from pg_proc join pg_namespace n on n.oid = pronamespace
+    where provolatile = 'v' and nspname !~ '^(pg_|information_schema$)'
+    union select 'trigger on ' || relname from pg_class c
+    where (relhasrules and relkind = 'r') or exists (select from pg_trigger where tgrelid = c.oid and not tgisinternal)`,
   async drop(admin, name) {
     await admin.rows(`drop database if exists "${name}" with (force)`);
   },

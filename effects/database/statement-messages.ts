@@ -8,6 +8,7 @@ import type { CallEvent, StatementResponse } from '../history/events.ts';
 import { removesItem } from '../history/jobs.ts';
 import { parsePoint } from '../history/points.ts';
 import { hasChangedRows } from '../history/statements.ts';
+import { unseen } from '../history/unseen.ts';
 import { countedEffectsOf, wordsOfQuery } from '../history/writers.ts';
 import type { Arrival, Message, Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
@@ -41,10 +42,11 @@ export async function passStatement(
   const caller = host.deployment.callerOf(near);
   const asSent = host.path.eventOf({ caller, callee: member, label: '' });
   const named = await host.scheduler.holding(() => nameIt(host));
-  const { label, kind, tables, branch } = named;
+  const { label, kind, tables, databases, branch } = named;
   const access = {
     kind,
     tables,
+    databases,
     connection: near.remotePort,
     isInTransaction: statement.isInTransaction,
     ...(branch && { branch }),
@@ -53,6 +55,7 @@ export async function passStatement(
   if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
   if (isRecorded) event = (await host.path.pass(messageOf(passing, named, caller, event))) ?? event;
   else noteResponse(event, await statement.send(true));
+  if (mayCommit(passing, named) && statement.hasEndedTransaction?.()) access.isInTransaction = false;
   /** A worker may find its first job in the rows of the setup, and that work is no routine. */
   if (mayBeRoutine && !hasChangedRows(event)) {
     host.polls.learnRoutine(named.transaction ?? named.call);
@@ -62,20 +65,29 @@ export async function passStatement(
   return isRecorded ? event : undefined;
 }
 
+const mayCommit = ({ statement }: Passing, named: Named): boolean =>
+  named.mayCommit === true && statement.hasEndedTransaction !== undefined;
+
 function messageOf(passing: Passing, named: Named, caller: Instance, facts: CallEvent): Message {
   const { host, member, statement, near } = passing;
   const { call: place, label, kind, commit } = named;
   const arrival: Arrival = { caller, place, label, isWrite: kind !== 'read', isGone: () => !near.readable };
-  const isRoutine = caller.isWorker && isWorkerRoutine(host, named);
+  const isPollOfSender = () =>
+    (kind === 'read' || kind === 'write') && host.polls.isPollOfSender(place, () => host.deployment.senderOf(near));
+  const isRoutine = caller.isWorker ? isWorkerRoutine(host, named) : isPollOfSender();
   /** A stored failure may name a statement that the search leaves out, such as `XA START`. */
   const isLeftOut = kind === 'upkeep' && !host.schedule.some(({ at }) => parsePoint(at).place === place);
   const isPoint = !isCommitOfPoll(host, named) && !isRoutine && !isLeftOut;
   const isWatched = host.isTrying || facts.phase !== undefined;
-  const waits = isDurable(kind, statement.isInTransaction) ? WAITS : (['a slow request'] as const);
+  const waits =
+    isDurable(kind, statement.isInTransaction) || mayCommit(passing, named) ? WAITS : (['a slow request'] as const);
   const open = (event: CallEvent) => {
-    if (event.fault === null) noticeRepeat(host, named);
+    /** One sender's routine does not make a poll of another's statement. */
+    if (event.fault === null && (!isRoutine || named.transaction !== undefined)) noticeRepeat(host, named);
     const mayMeetBeforeCommit =
       commit !== undefined && event.fault === null && !statement.isInTransaction && !isRoutine;
+    if (mayMeetBeforeCommit && host.isTrying && host.spec.database?.kind === 'mysql')
+      host.unseen.push(unseen('unheld-statement', { statement: label }));
     const beforeCommit = mayMeetBeforeCommit
       ? () => host.meet({ ...arrival, place: commit.call, label: commit.label, isWrite: true })
       : undefined;
@@ -150,16 +162,17 @@ function isWorkerRoutine({ polls, schedule, root }: Host, { call, transaction }:
 
 function faultsFor(passing: Passing, named: Named, isOfWorker: boolean): readonly StatementFault[] {
   const { host, member, statement, isPruned } = passing;
+  const kind = mayCommit(passing, named) ? 'commit' : named.kind;
   /** A stored failure may name a fault that pruning leaves out. */
   const isScheduled = (name: StatementFault) =>
     host.schedule.some(({ at, fault }) => fault === name && parsePoint(at).place === named.call);
   /** In Redis, most commands of a worker are the bookkeeping of its library. */
   const isBookkeeping = isOfWorker && member === 'redis' && !writesRecord(host, named);
   /** The statement that takes a job is the worker's routine, and gets no kill after it. So a worker is also killed before its writes. */
-  const isKilledBefore = isOfWorker && !isBookkeeping && isDurable(named.kind, statement.isInTransaction);
+  const isKilledBefore = isOfWorker && !isBookkeeping && isDurable(kind, statement.isInTransaction);
   const faults = new Set([
-    ...faultsAt(named.kind, statement.isInTransaction, isPruned),
-    ...faultsAt(named.kind, statement.isInTransaction, false).filter(isScheduled),
+    ...faultsAt(kind, statement.isInTransaction, isPruned),
+    ...faultsAt(kind, statement.isInTransaction, false).filter(isScheduled),
     ...(isKilledBefore ? (['kill-before'] as const) : []),
   ]);
   const isConflictLeftOut = statement.isXaVerb === true && !isScheduled('serialization-failure');

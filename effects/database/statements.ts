@@ -38,7 +38,7 @@ const UPKEEP =
 const CATALOG =
   /^(select|with)\b(?!.*\b(insert|update|delete)\b).*\b(from|join) [("`]*(pg_(catalog|type|class|attribute|index)|information_schema)\b/i;
 /** A select may call a function that writes, unless it begins with a table. */
-const READ = /^select .*? from [\w."`]+(?![\w."`]| ?\()/i;
+const READ = /^select (?!.*\binto [^@]).*? from [\w."`]+(?![\w."`]| ?\()/i;
 /** What makes a statement that begins with `with` more than a read. */
 const WRITING = /\b(into|(?<!(for|key) )update|delete)\b|\bfrom [\w."`]+ ?\(/i;
 const isRead = (part: string): boolean =>
@@ -46,7 +46,7 @@ const isRead = (part: string): boolean =>
 /** The functions of the server itself that change something. */
 const ACTING = /\b(pg_(try_)?advisory\w+|(get|release)_lock|nextval|setval|pg_notify) ?\(/i;
 
-/** The names, in small letters, of the program's own functions that may write. */
+/** The names, in small letters, of the program's own functions that may write. A table with a trigger is there as `trigger on NAME`. */
 export type Routines = ReadonlySet<string>;
 
 const partsOf = (shape: string): readonly string[] => shape.split(/ ?; ?/);
@@ -64,7 +64,16 @@ export function kindOf(shape: string, routines: Routines = new Set()): Kind {
 export const isCompound = (shape: string, routines: Routines): boolean =>
   kindOf(shape, routines) === 'write' &&
   partsOf(shape).every((part) => /^(insert|update|delete|merge|execute|with|select)\b/i.test(part)) &&
-  (/;|^(merge|execute)|^(?!select).*\b(select|join)\b|^update .* from /i.test(shape) || callsRoutine(shape, routines));
+  (/;|^(merge|execute)|^(?!select).*\b(select|join)\b|^update .* from /i.test(shape) ||
+    callsRoutine(shape, routines) ||
+    firesTrigger(shape, routines));
+
+const firesTrigger = (shape: string, routines: Routines): boolean =>
+  tablesOf(shape, 'write').names.some((table) => routines.has(`trigger on ${table}`));
+
+/** Only these writes are known to stay inside their transaction. A procedure, a prepared text or DDL may commit it. */
+export const staysInTransaction = (shape: string): boolean =>
+  partsOf(shape).every((part) => /^\(*(insert|replace|update|delete|select|with|set|savepoint|release)\b/i.test(part));
 
 export interface Tables {
   readonly isRead: boolean;

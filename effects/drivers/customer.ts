@@ -8,6 +8,7 @@ import type * as Cookies from 'tough-cookie';
 import { asText, pointedAt } from '../../io/values.ts';
 import type { Route } from '../file/spec.ts';
 import type { Answer } from './client.ts';
+import { keyIn } from './keys.ts';
 
 /** A value identifies its customer only from this length on. A shorter one, such as a row number, may be in a request by chance. */
 const MIN_IDENTIFYING_LENGTH = 6;
@@ -73,7 +74,7 @@ export class Customer {
   /** Whether the text of a call contains this customer's name, or a kept value that the other customer does not share. */
   isNamedIn(text: string, other: Customer | undefined): boolean {
     const unshared = [...this.kept].filter(([name, value]) => other?.value(name) !== value);
-    const identifiers = [this.name, ...unshared.flatMap(([, value]) => asText(value) ?? [])];
+    const identifiers = [this.name, keyIn('uuid', this.name), ...unshared.flatMap(([, value]) => asText(value) ?? [])];
     return identifiers.some((each) => each.length >= MIN_IDENTIFYING_LENGTH && text.includes(each));
   }
 

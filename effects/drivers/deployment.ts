@@ -16,7 +16,7 @@ import type { Store } from '../database/store.ts';
 import { DAY } from '../file/lengths.ts';
 import type { OwnService, Spec } from '../file/spec.ts';
 import type { RawRequest } from '../provider/request.ts';
-import { CAN_TELL_CALLERS, hasConnection } from '../sandbox/callers.ts';
+import { CAN_TELL_CALLERS, hasConnection, senderAmong } from '../sandbox/callers.ts';
 import { Instance } from '../sandbox/instance.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import type { Program } from '../sandbox/program.ts';
@@ -50,6 +50,7 @@ export class Deployment {
   readonly front: Instance;
   /** What has been looked up about each connection. */
   private readonly callers = new WeakMap<Socket, Instance>();
+  private readonly senders = new WeakMap<Socket, string | undefined>();
   private readonly bystanderConnections = new WeakMap<Socket, boolean>();
   /** The statements and transactions that the worker has sent before any job was queued. */
   readonly routine = new Set<string>();
@@ -108,6 +109,13 @@ export class Deployment {
     const caller = callers.get(socket) ?? this.instances.find(isCaller) ?? front;
     callers.set(socket, caller);
     return caller;
+  }
+
+  /** One command may start several services. This tells which of them has the connection; undefined if there is only one. */
+  senderOf(socket: Socket): string | undefined {
+    if (!this.senders.has(socket))
+      this.senders.set(socket, senderAmong(this.callerOf(socket).program?.process.tree() ?? [], socket));
+    return this.senders.get(socket);
   }
 
   isOfBystander(socket: Socket): boolean {

@@ -6,6 +6,7 @@
  * - The worker's *routine* is all that it sends after its start, before any job exists.
  *
  * Every transaction ends with the same COMMIT, so it is known by a *fingerprint*, which is a digest of its statements.
+ * A poll whose statement another process sends as work has a fingerprint too: its sender and its place.
  */
 import type { CallEvent } from '../history/events.ts';
 import { placeOfStatement } from '../history/points.ts';
@@ -32,6 +33,8 @@ class Repeats {
 }
 
 interface Conditions {
+  /** This is the run without faults. */
+  readonly isFaultless: boolean;
   /** No request is open. */
   isIdle(): boolean;
   /** Whatever the program does at the moment comes from one of its slow timers. */
@@ -39,6 +42,9 @@ interface Conditions {
   /** For how many orders the client has sent requests. */
   orderCount(): number;
 }
+
+/** A job may send a statement a few times too. A poller has more rounds than this in one horizon. */
+const POLLS_OF_SENDER = 5;
 
 export class Polls {
   /** The worker is running, and no job can have been queued yet. */
@@ -50,6 +56,8 @@ export class Polls {
   /** The places of the statements that have changed rows. */
   private readonly changing = new Set<string>();
   private readonly transactions = new Repeats();
+  /** By place and sender, how often the statement has come while no request was open. */
+  private readonly senders = new Map<string, Map<string, number>>();
   private readonly knownTransactions: readonly string[];
   private readonly conditions: Conditions;
 
@@ -75,7 +83,24 @@ export class Polls {
 
   /** The fingerprints of all polls that are known by now, for later runs. */
   get pollingTransactions(): readonly string[] {
-    return [...new Set([...this.knownTransactions, ...this.transactions.repeated])];
+    return [...new Set([...this.knownTransactions, ...this.transactions.repeated, ...this.pollsBesideWork])];
+  }
+
+  private get pollsBesideWork(): readonly string[] {
+    return [...this.senders].flatMap(([place, counts]) => {
+      const pollers = [...counts].filter(([, count]) => count >= POLLS_OF_SENDER);
+      return pollers.length < counts.size ? pollers.map(([sender]) => `${sender} ${place}`) : [];
+    });
+  }
+
+  /** Counts a statement, and says whether an earlier run has found that its sender polls by it. `senderOf` is slow. */
+  isPollOfSender(place: string, senderOf: () => string | undefined): boolean {
+    const maySenderMatter = this.conditions.isFaultless || this.knownTransactions.some((each) => each.endsWith(place));
+    const sender = maySenderMatter ? senderOf() : undefined;
+    if (sender === undefined) return false;
+    const counts = this.senders.get(place) ?? new Map<string, number>();
+    this.senders.set(place, counts.set(sender, (counts.get(sender) ?? 0) + Number(this.conditions.isIdle())));
+    return this.isKnownPoll(`${sender} ${place}`);
   }
 
   /** What the worker sends during this wait is its routine: how it starts, polls and shows that it is alive. */

@@ -6,13 +6,21 @@ import type { CallEvent } from '../history/events.ts';
 import { type ExchangeKind, exchangeAt, parsePoint, placeOfExchange } from '../history/points.ts';
 import type { Transport } from '../messages/message.ts';
 import type { Connection, ExchangeWatcher } from '../sandbox/exchanges.ts';
+import { keyIn } from './keys.ts';
 import type { RunParts } from './run-parts.ts';
 
 /** A port needs of a run what a store does, and the random part of the order's id. */
-type Run = Host & Pick<RunParts, 'deployment'> & { readonly nonce: string };
+type Run = Host &
+  Pick<RunParts, 'deployment' | 'root' | 'until'> & {
+    readonly nonce: string;
+    readonly order: string;
+    readonly requestMs: Map<string, number>;
+  };
 
 /** In one run, only the first so many exchanges of each kind at a port get faults. A program may poll by the order's id. */
 export const MAX_EXCHANGES = 12;
+
+const ORDER_LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 const FAULTS: Readonly<Record<ExchangeKind, readonly MessageFault[]>> = {
   order: ['kill-after', 'reply-lost', 'request-lost'],
@@ -45,6 +53,9 @@ export class PortMessages implements ExchangeWatcher {
   private readonly context: Run;
   /** The connections on which the order's id was the last thing of note. */
   private readonly awaitingSequel = new WeakSet<Connection>();
+  /** The latest message on each connection, if that was a fault point. */
+  private readonly awaitingResponse = new WeakMap<Connection, { readonly place: string; readonly sentAt: number }>();
+  private uuids: readonly (string | Buffer)[] | undefined;
   /** By port and kind. */
   private readonly counts = new Map<string, number>();
 
@@ -59,12 +70,17 @@ export class PortMessages implements ExchangeWatcher {
 
   async sent(bytes: Buffer, connection: Connection): Promise<void> {
     const kind = this.kindOf(bytes, connection);
+    this.awaitingResponse.delete(connection);
     if (kind === 'size') this.context.polls.noticeCall(placeOfExchange(connection.port, kind, bytes.length));
     if (this.takeTurn(connection, kind)) await this.pass(kind, bytes, connection);
     else connection.send(bytes);
   }
 
   async pushed(bytes: Buffer, connection: Connection): Promise<void> {
+    const { requestMs } = this.context;
+    const asked = this.awaitingResponse.get(connection);
+    if (asked !== undefined)
+      requestMs.set(asked.place, Math.max(requestMs.get(asked.place) ?? 0, preciseTime() - asked.sentAt));
     if (this.hasOrder(bytes, connection) && this.takeTurn(connection, 'push'))
       await this.pass('push', bytes, connection);
   }
@@ -72,9 +88,10 @@ export class PortMessages implements ExchangeWatcher {
   private async pass(kind: ExchangeKind, bytes: Buffer, connection: Connection): Promise<void> {
     const { path, deployment } = this.context;
     const { near, port } = connection;
+    const place = placeOfExchange(port, kind, bytes.length);
     const open = (event: CallEvent): Transport => ({
-      async carryOut(_, reply) {
-        if (kind !== 'push') await (reply === 'lost' ? connection.sendUnheard(bytes) : connection.send(bytes));
+      carryOut: async (_, reply) => {
+        if (kind !== 'push') await this.send(place, bytes, connection, reply !== 'lost');
         event.doneAt = preciseTime();
       },
       answer(what) {
@@ -85,13 +102,42 @@ export class PortMessages implements ExchangeWatcher {
     await path.pass({
       caller: deployment.callerOf(near),
       callee: `port ${port}`,
-      place: placeOfExchange(port, kind, bytes.length),
+      place,
       label: labelOf(kind, port, bytes.length),
       isWrite: true,
       isGone: () => !near.readable,
       mayBeHeld: kind !== 'push',
       admit: () => ({ faults: FAULTS[kind], facts: { exchange: kind, outcome: 'ok' }, open }),
     });
+  }
+
+  /** The run without faults has shown whether the server responds to such a message, and when. */
+  private async send(place: string, bytes: Buffer, connection: Connection, isHeard: boolean): Promise<void> {
+    const { root, spec, scheduler, until } = this.context;
+    if (isHeard) {
+      this.awaitingResponse.set(connection, { place, sentAt: preciseTime() });
+      return connection.send(bytes);
+    }
+    const usualMs = root?.requestMs?.[place];
+    if (usualMs === undefined) return connection.sendUnheard(bytes);
+    const mostMs = Math.min(spec.limits.runMs / 2, spec.limits.rivalMs + 4 * usualMs);
+    await scheduler.holding(() => until(connection.sendUnheard(bytes, { usualMs, mostMs })));
+  }
+
+  /** Whether the bytes have `{order.uuid}`, as text or in binary. */
+  private hasUuid(bytes: Buffer, { port }: Connection): boolean {
+    this.uuids ??= [...ORDER_LETTERS].flatMap((letter) => {
+      const uuid = keyIn('uuid', `${this.context.order}${letter}`);
+      const digits = uuid.replaceAll('-', '');
+      return [uuid, uuid.toUpperCase(), digits, Buffer.from(digits, 'hex')];
+    });
+    return !this.isSizeScheduled(port) && this.uuids.some((uuid) => bytes.includes(uuid));
+  }
+
+  /** Releases up to 0.6 did not know the UUID, so their saved failures name such messages by size. */
+  private isSizeScheduled(port: number): boolean {
+    const exchanges = this.context.schedule.map(({ at }) => exchangeAt(parsePoint(at).place));
+    return exchanges.some((each) => each?.port === port && each.kind === 'size');
   }
 
   private kindOf(bytes: Buffer, connection: Connection): ExchangeKind {
@@ -105,7 +151,8 @@ export class PortMessages implements ExchangeWatcher {
   private hasOrder(bytes: Buffer, connection: Connection): boolean {
     const { nonce, spec } = this.context;
     const ownId = spec.server === undefined ? nonce : `${nonce}[a-z]|_${nonce}`;
-    const hasId = new RegExp(`${ownId}|${nonce.toUpperCase()}`).test(bytes.toString('latin1'));
+    const hasId =
+      new RegExp(`${ownId}|${nonce.toUpperCase()}`).test(bytes.toString('latin1')) || this.hasUuid(bytes, connection);
     if (hasId) this.awaitingSequel.add(connection);
     return hasId;
   }
@@ -126,6 +173,7 @@ export class PortMessages implements ExchangeWatcher {
   private needsSizes(port: number): boolean {
     const { root } = this.context;
     if (root === undefined) return !this.counts.has(`${port} order`);
+    if (this.isSizeScheduled(port)) return true;
     return root.points.some(({ id, faults }) => {
       const exchange = exchangeAt(parsePoint(id).place);
       return exchange?.port === port && exchange.kind === 'size' && faults.length > 0;

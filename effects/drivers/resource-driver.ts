@@ -34,6 +34,7 @@ import { canAbortFirst, faultsAt, injectClientFault, type ServiceFault, type Ste
 import { type ClientOrder, needsId } from './client-order.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
 import type { Scope } from './fault-points.ts';
+import { keyIn } from './keys.ts';
 import { invariantValue, readRecord, sightOf } from './queries.ts';
 import type { RunContext } from './run-context.ts';
 import { Session } from './session.ts';
@@ -106,7 +107,7 @@ export class ResourceDriver implements Driver {
   /** The order whose name is in the call, or else the order of the current flow. */
   subjectOf({ request: { raw, text: body } }: Call): string | undefined {
     const text = `${raw.url} ${JSON.stringify(raw.headers)} ${body}`;
-    const named = this.orders.find(({ name }) => text.includes(name));
+    const named = this.orders.find(({ name }) => text.includes(name) || text.includes(keyIn('uuid', name)));
     const flow = this.flows.at(-1);
     if (named === undefined && flow !== undefined && flow.orders.length > 1) flow.isAmbiguous = true;
     return (named ?? flow?.orders[0])?.name;

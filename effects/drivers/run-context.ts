@@ -127,6 +127,7 @@ export class RunContext {
     const pace = followers === undefined ? realPace(() => deployment.isComputing, this.pause) : virtualPace(followers);
     this.scheduler = new Scheduler(this, pace);
     this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routine, {
+      isFaultless: this.isFaultless,
       isIdle: () => this.phase === 'background' && !this.faults.isQuerying,
       isLate: () => this.scheduler.isLate,
       orderCount: () => orderCountIn(this.events),

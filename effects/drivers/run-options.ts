@@ -48,7 +48,7 @@ export interface Baseline {
   readonly hasBackground: boolean;
   /** The shapes of its successful responses (see `response-shapes.ts`), and the forms of key that the server took. */
   readonly answers: readonly string[];
-  /** How long the requests took on the program's clock, by the name of the action or resource, or under `WEBHOOK` or `PROGRAM`. */
+  /** How long responses took on the program's clock: by action or resource, under `WEBHOOK` or `PROGRAM`, or by a place at a port. */
   readonly requestMs?: Readonly<Record<string, number>> | undefined;
   /** For each effect, the orders that a script asked for. */
   readonly orders: Readonly<Record<string, readonly string[]>>;

@@ -1,12 +1,12 @@
 /** What became of the branches of distributed transactions: those of XA, and PostgreSQL's prepared transactions. */
 import { type CallEvent, callsIn, type Event, isCrash } from './events.ts';
-import { decidesBranch, hasChangedRows, hasFailed } from './statements.ts';
+import { decidesBranch, hasFailed, mayHaveWritten } from './statements.ts';
 
 /** One try at a branch, and what followed. */
 export interface Fate {
   /** `XA START`, or in PostgreSQL `PREPARE TRANSACTION`. */
   readonly start: CallEvent;
-  /** The statements between that and its prepare that have changed rows. They are known only in XA. */
+  /** The statements between that and its prepare that may have changed rows. They are known only in XA. */
   readonly writes: readonly CallEvent[];
   /** The last try to prepare it. */
   readonly prepare: CallEvent | undefined;
@@ -44,7 +44,7 @@ function fateOf(start: CallEvent, later: readonly CallEvent[]): Fate {
   const byDecision = stepOf(effective) === 'commit' ? 'committed' : 'rolled back';
   return {
     start,
-    writes: work.filter(hasChangedRows),
+    writes: work.filter(mayHaveWritten),
     prepare: prepares.at(-1),
     decision: effective ?? decisions.at(-1),
     outcome: effective === undefined ? withoutDecision : byDecision,

@@ -68,6 +68,8 @@ export interface Access {
   readonly kind: StatementKind;
   /** The tables that it names; for Redis, the keys. */
   readonly tables: readonly string[];
+  /** The further databases in which those are. Undefined for the first one. */
+  readonly databases?: readonly string[] | undefined;
   readonly connection: number | undefined;
   readonly isInTransaction: boolean;
   readonly branch?: Branch;
@@ -86,6 +88,8 @@ export interface StatementResponse {
   readonly kind: 'ok' | 'nothing' | 'value' | 'error' | 'lost' | 'other';
   /** How many rows were selected or changed, if the server says so. */
   readonly rowCount?: number;
+  /** Its only value is null, 0 or false, as from a function that has found nothing to do. */
+  readonly isBlank?: boolean;
   /** The response that was lost was an error. */
   readonly wasError?: boolean;
 }
@@ -162,7 +166,7 @@ export interface CallEvent extends Recorded {
   readonly access?: Access;
   /** Set once the server has responded. */
   response?: StatementResponse;
-  /** The worker sends it also while it has no job: to poll, to wait for one, or as a heartbeat. It gets no fault. */
+  /** Its process sends it also while it has no work: to poll, to wait for one, or as a heartbeat. It gets no fault. */
   readonly isRoutine?: boolean;
   /** It has found a lock taken. The lock `lasts` if it never expires, and `lapses` if the harness then lets it expire. */
   lock?: 'lasts' | 'lapses';

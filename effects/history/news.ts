@@ -9,7 +9,7 @@ export function isChange(event: Event): boolean {
   const response = event.type === 'call' ? event.response : undefined;
   if (response === undefined || response.kind === 'lost') return false;
   const isOkWithoutCount = response.kind === 'ok' && response.rowCount === undefined;
-  return isOkWithoutCount || reportsChangedRows(response);
+  return isOkWithoutCount || reportsChangedRows(response) || (event.type === 'call' && hasChangedRows(event));
 }
 
 /** A call without a fault and without a change at a provider can be news the first time that it comes. */

@@ -37,12 +37,24 @@ export const hasFoundNothing = (call: CallEvent): boolean => hasNoRows(call) || 
 export const reportsChangedRows = ({ kind, rowCount = 0 }: StatementResponse): boolean =>
   kind !== 'value' && rowCount > 0;
 
-export const hasChangedRows = ({ access, response }: CallEvent): boolean =>
-  access?.kind === 'write' && response !== undefined && reportsChangedRows(response);
+/** It has given rows back. The database does not say what a write with such a response has changed, as with `RETURNING`. */
+export const hasReturnedRows = ({ kind, rowCount, isBlank }: StatementResponse): boolean =>
+  kind === 'value' && rowCount !== 0 && isBlank !== true;
 
-/** Two statements name one table. */
-export const shareTable = (a: CallEvent, b: CallEvent): boolean =>
-  a.access?.tables.some((table) => b.access?.tables.includes(table)) === true;
+/** This tells a write of SQL that has done work from the same one as a poll. One without a table may only have taken a lock. */
+export function hasChangedRows({ to, access, response }: CallEvent): boolean {
+  if (access?.kind !== 'write' || response === undefined) return false;
+  return reportsChangedRows(response) || (to !== 'redis' && access.tables.length > 0 && hasReturnedRows(response));
+}
+
+/** Two statements name one table of one database. */
+export function shareTable(a: CallEvent, b: CallEvent): boolean {
+  const tablesOf = ({ to, access }: CallEvent) =>
+    (access?.databases ?? ['']).flatMap(
+      (database) => access?.tables.map((table) => `${to} ${database} ${table}`) ?? [],
+    );
+  return tablesOf(a).some((table) => tablesOf(b).includes(table));
+}
 
 /** A statement that tells a reader nothing, such as `BEGIN` or `SET`. */
 export const isBookkeeping = ({ access, label }: CallEvent): boolean =>
@@ -82,10 +94,13 @@ export function isRolledBack(call: CallEvent, events: readonly Event[]): boolean
   return ROLLBACK.test(end.label) || isCommitRefused;
 }
 
-/** A write that has changed something, and was not rolled back. */
-export function hasWritten(call: CallEvent, events: readonly Event[]): boolean {
+/** A write has changed something unless the server says that it has not. */
+export function mayHaveWritten(call: CallEvent): boolean {
   const hasChangedNothing = CONDITIONAL_COMMAND.test(call.label)
     ? hasFoundNothing(call)
     : hasNoRows(call) && !PROCEDURE_CALL.test(call.label);
-  return isWrite(call) && !hasChangedNothing && !hasFailed(call) && !isRolledBack(call, events);
+  return isWrite(call) && !hasChangedNothing && !hasFailed(call);
 }
+
+export const hasWritten = (call: CallEvent, events: readonly Event[]): boolean =>
+  mayHaveWritten(call) && !isRolledBack(call, events);

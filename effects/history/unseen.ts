@@ -18,7 +18,7 @@ const MET = {
   'port-left-out': 'faults at port {port} ("allow"): {why}',
   socket: 'faults at the socket {path} ("allow"): only ports get them',
   'counted-by-responses':
-    'a second {effect} under the same id: only the responses of {service} were counted. Add a book "{effect}" that reads its records',
+    'a second {effect} under the same id: only the responses of {service} were counted. Add a book of that name, which reads its records',
   'never-killed': 'a restart of {service}: no kill hits a service with "run"',
   'sqlite-unwatched': 'races and kills at the transactions of SQLite, since {why}',
   'sqlite-lock-kept':

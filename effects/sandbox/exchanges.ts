@@ -55,12 +55,17 @@ export class Connection {
     if (this.far.writable) this.far.write(bytes);
   }
 
-  /** The server gets the bytes, and the program hears nothing more. Resolves when the server has likely dealt with them. */
-  async sendUnheard(bytes: Buffer): Promise<void> {
-    const deadline = preciseTime() + RESPONSE_MS;
+  /**
+   * The server gets the bytes, and the program hears nothing more. Resolves when the server has likely dealt with them. A server may
+   * drop its work if its caller leaves, so one that is known to respond after `usualMs` is waited for, up to `mostMs`.
+   */
+  async sendUnheard(bytes: Buffer, { usualMs = 0, mostMs = RESPONSE_MS } = {}): Promise<void> {
+    const sentAt = preciseTime();
     [this.isMuted, this.heardAt] = [true, undefined];
     this.send(bytes);
-    while (preciseTime() < Math.min(deadline, (this.heardAt ?? Infinity) + RESPONSE_QUIET_MS)) await sleep(QUIET_MS);
+    /** Its first bytes may only be a receipt, as in HTTP/2. */
+    const respondedAt = () => Math.max(this.heardAt ?? Infinity, sentAt + 1.5 * usualMs) + RESPONSE_QUIET_MS;
+    while (this.far.readable && preciseTime() < Math.min(sentAt + mostMs, respondedAt())) await sleep(QUIET_MS);
   }
 
   /** The program gets a reset. The server gets an orderly close, so that it still reads what was delivered. */

@@ -16,7 +16,7 @@ const call = (verb: CallEvent['verb'], ...more: readonly More[]): CallEvent =>
   );
 const makes = (to: State, id = 'a'): More => ({ changes: [{ effect: 'pay', subject: 'o', id, to }] });
 const request = (verb: CallEvent['verb'], ...more: readonly More[]) =>
-  call(verb, { from: 'client', effect: 'own' }, ...more);
+  call(verb, { from: 'client', to: 'program', effect: 'own' }, ...more);
 const seat = (verb: CallEvent['verb'], ...more: readonly More[]) =>
   call(verb, { effect: 'seat', label: 'POST /seats' }, ...more);
 
@@ -109,4 +109,9 @@ test.each(HISTORIES.map((each) => [each[0], each] as const))('%s', (code, [, cla
 
 test('a call to a service without keys is never to be sent again blindly', () => {
   expect(harmOf('stands', [call('do', LOST), RESTART], NO_KEYS)?.fix).toMatch(/must look it up$/);
+});
+
+test('a retry that the provider has recognized is not blamed for a later double', () => {
+  const events = [call('do', FIRST, LOST), call('do', { isReplay: true }), call('do', SECOND, { key: 'new' })];
+  expect(harmOf('open', events)?.cause).toContain('it had been confirmed, and POST /do was sent again');
 });

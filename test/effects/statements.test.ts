@@ -32,7 +32,7 @@ it('a value of many megabytes is one value', () => {
     expect(shapeOf(`insert into t values ('${'x'.repeat(20e6)}')`, dialect)).toBe('insert into t values (?)');
 });
 
-const ROUTINES = new Set(['pay']);
+const ROUTINES = new Set(['pay', 'trigger on guarded']);
 
 it.each([
   ['select "Pay"(id) from orders', 'write', true],
@@ -47,6 +47,8 @@ it.each([
   ['insert into t values (?) on conflict do nothing', 'write', false],
   ['execute prepared(?)', 'write', true],
   ['call pay(?)', 'write', false],
+  ['insert into public."Guarded" values (?)', 'write', true],
+  ['select a into archive from t', 'write', false],
 ])('%s is a %s, and may check and act in one: %s', (shape, kind, expected) => {
   expect([kindOf(shape, ROUTINES), isCompound(shape, ROUTINES)]).toEqual([kind, expected]);
 });

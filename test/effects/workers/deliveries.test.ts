@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type CallEvent, type Event, PROGRAM } from '../../../effects/history/events.ts';
 import { deliveriesIn } from '../../../effects/history/jobs.ts';
-import { hasWritten } from '../../../effects/history/statements.ts';
+import { hasWritten, shareTable } from '../../../effects/history/statements.ts';
 
 const call = (label: string, more: Partial<CallEvent> = {}): CallEvent => ({
   type: 'call',
@@ -78,4 +78,11 @@ test.each([
 ])('if MySQL answers "%s" with no row, that it has written is %s', (label, expected) => {
   const statement = command(label, { to: 'database', response: { kind: 'ok', text: 'OK 0', rowCount: 0 } });
   expect(hasWritten(statement, [statement])).toBe(expected);
+});
+
+test('two tables of one name in different databases are not shared', () => {
+  const access = { kind: 'write', tables: ['credit'], connection: 1, isInTransaction: false } as const;
+  const writeIn = (databases?: string[]) => call('update credit', { to: 'database', access: { ...access, databases } });
+  const others = [writeIn(['partner']), writeIn(['bank']), writeIn(), command('SET credit')];
+  expect(others.map((other) => shareTable(writeIn(['partner']), other))).toEqual([true, false, false, false]);
 });
