@@ -158,7 +158,11 @@ export class ActionDriver implements Driver {
     const { points } = faults.injector;
     const [firstPoint, respondedAt] = [points.length, preciseTime()];
     await this.awaitBackgroundWork();
-    await faults.within(null, () => this.sendSequel());
+    if (context.sequel !== undefined) {
+      /** The fault may be at a job that a timer has yet to begin. */
+      await session.background.awaitPromises();
+      await faults.within(null, () => this.sendSequel());
+    }
     const beforeDowntime = points.slice(firstPoint);
     /** The fault `time-passes` may kill the server after its response, and keep it down. No call is open that must be hung up. */
     if (context.target !== undefined && time?.at('answer', ['downtime'], this.tested.effect)) {
@@ -195,10 +199,9 @@ export class ActionDriver implements Driver {
   }
 
   private async sendSequel(): Promise<void> {
-    const { context, clients, session } = this;
+    const { context, clients } = this;
     const sequel = this.sequels.find(({ name }) => name === context.sequel);
     if (sequel === undefined) return;
-    await session.background.awaitPromises();
     if (context.supervisor.restarts > 0) await clients.logInAgain(sequel);
     if (!(await isPossible(clients.prepareFor(clients.first, sequel)))) return;
     await clients.takeAhead(clients.first, sequel, 'in time');

@@ -119,6 +119,10 @@ export interface Spec extends Omit<EffectsFile, Translated | Completed> {
 export const hasWorker = ({ ownServices }: Spec): boolean => ownServices.some(({ kind }) => kind === 'worker');
 export const hasReplicas = ({ ownServices }: Spec): boolean => ownServices.some(({ replicas }) => replicas > 1);
 
+/** The ports at which the program's connections get faults. */
+export const faultedPortsOf = ({ allow = [], exemptPorts }: Spec, isContained: boolean): readonly number[] =>
+  allow.filter((each) => typeof each === 'number').filter((port) => isContained && !exemptPorts.includes(port));
+
 /** The placeholders that no kept value may replace. */
 export const BUILT_IN = ['order', 'schedule', 'key', 'dir', 'here', 'port'];
 

@@ -20,13 +20,13 @@ import { RunContext } from '../drivers/run-context.ts';
 import type { RunOptions } from '../drivers/run-options.ts';
 import { SqlitePoints } from '../drivers/sqlite-points.ts';
 import type { Watchdog } from '../drivers/watchdog.ts';
+import { faultedPortsOf } from '../file/spec.ts';
 import { type Unseen, unseen } from '../history/unseen.ts';
 import { reportBatches } from '../provider/batches.ts';
 import { reportIdleNames } from '../reader/idle-names.ts';
 import { listeningPortsOf } from '../sandbox/callers.ts';
 import type { Site } from '../sandbox/site.ts';
 import type { Run } from './run.ts';
-import { faultedPortsOf } from './scope.ts';
 import type { Activity } from './stalls.ts';
 import { summaryOf } from './summary.ts';
 

@@ -7,7 +7,7 @@ import { MEETINGS } from '../drivers/concurrent-requests.ts';
 import { MAX_EXCHANGES } from '../drivers/port-messages.ts';
 import { lengthText, msOf } from '../file/lengths.ts';
 import { longestHoldOf, retryWindowOf } from '../file/lifetimes.ts';
-import { formOf, hasReplicas, hasWorker, routeOf, routeText, type Spec } from '../file/spec.ts';
+import { faultedPortsOf, formOf, hasReplicas, hasWorker, routeOf, routeText, type Spec } from '../file/spec.ts';
 import { inOrderOfReport, type Unseen, unseen, unseenText } from '../history/unseen.ts';
 import { PROGRAM_KINDS } from '../reader/program-kinds.ts';
 import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
@@ -39,10 +39,6 @@ function canPrepare({ server, effects }: Spec): boolean | null {
   if (server === undefined || resources.length === 0) return null;
   return resources.every((resource) => routeOf(resource, 'abort') !== undefined);
 }
-
-/** The ports at which the program's connections get faults. */
-export const faultedPortsOf = ({ allow = [], exemptPorts }: Spec, isContained: boolean): readonly number[] =>
-  allow.filter((each) => typeof each === 'number').filter((port) => isContained && !exemptPorts.includes(port));
 
 /** `not-seen.ts` drops those that the runs refute. */
 function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonly Unseen[] {
