@@ -17,7 +17,7 @@ import { parseCaseId, RULE, RULES, type RuleId } from '../check/rules/index.ts';
 import { lengthText } from '../file/lengths.ts';
 import { type Miss, missedIn } from '../file/lookups.ts';
 import { parsePoint } from '../history/points.ts';
-import { inOrderOfReport, unseen, unseenText } from '../history/unseen.ts';
+import { inOrderOfReport, isGeneral, unseen, unseenText } from '../history/unseen.ts';
 import { type Gap, gapsIn, unexercised } from './coverage.ts';
 import { failedCase, failureIdOf } from './failed-case.ts';
 import { withJump } from './jumps.ts';
@@ -109,7 +109,10 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
       ...portWarningOf(nodes),
     ],
     unseen: notSeen.map(unseenText),
-    search: searchResultOf(plan, levels),
+    search: {
+      ...searchResultOf(plan, levels),
+      notSeen: notSeen.map((line) => ({ ...line, isGeneral: isGeneral(line) })),
+    },
   };
   return { result, schedules: savedFailuresOf(tree, plan) };
 }

@@ -134,6 +134,16 @@ export const searchResultSchema = z.object({
       why: z.string().optional().describe('Why it ran in real time.'),
     })
     .optional(),
+  notSeen: z
+    .array(
+      z.object({
+        code: z.string(),
+        facts: z.record(z.string(), z.string()),
+        isGeneral: z.boolean().describe('It is a limit of the method, and nothing that this search has met.'),
+      }),
+    )
+    .optional()
+    .describe('The lines of `unseen` as codes, in the same order.'),
   levels: z.array(
     z.object({
       faults: z.int(),

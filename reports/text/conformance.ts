@@ -68,12 +68,14 @@ function factsOf(result: ConformanceResult): readonly Fact[] {
   return result.search === undefined ? suiteFacts(result) : searchFacts(result, result.search);
 }
 
+/** The records of releases up to 0.6 do not say which lines are general, so the first few are shown. */
 const MAX_BLIND_SPOTS = 3;
 
 /** A search lists first those that matter most. They say nothing about a replay, or about a run that came to no fault. */
-function blindSpots(unseen: readonly string[], { isReplay, levels }: SearchResult): readonly Fact[] {
+function blindSpots(unseen: readonly string[], { isReplay, levels, notSeen }: SearchResult): readonly Fact[] {
   if (isReplay || !levels.some(({ faults, ran }) => faults > 0 && ran > 0)) return [];
-  return unseen.map((text, place) => ['Not seen', text, place < MAX_BLIND_SPOTS ? 'always' : 'if verbose']);
+  const isGeneral = (place: number) => notSeen?.[place]?.isGeneral ?? place >= MAX_BLIND_SPOTS;
+  return unseen.map((text, place) => ['Not seen', text, isGeneral(place) ? 'if verbose' : 'always']);
 }
 
 function suiteFacts(result: ConformanceResult): readonly Fact[] {

@@ -55,12 +55,14 @@ test('a program is contained although the PATH has no nsenter', async () => {
   expect(exitCode, text).toBe(0);
 });
 
-test('only the selected faults are played, and a pass names its three worst blind spots', async () => {
+test('only the selected faults are played, and a pass names that, and keeps general limits for --verbose', async () => {
   const { result, text } = await tested(script('', { without: [], recover: 'true' }), { only: 'reply-lost, down' });
   expect(result.search?.levels[1]?.ran).toBe(2);
-  expect(text).toMatch(/^Not seen +timeouts, leases and keys that run out/m);
-  expect(text).toContain('all faults but reply-lost, down');
-  expect(result.unseen.filter((line) => text.includes(line))).toHaveLength(3);
+  expect(result.unseen.filter((line) => text.includes(line))).toEqual(['all faults but reply-lost, down']);
+  expect(result.search?.notSeen?.slice(0, 2)).toEqual([
+    { code: 'selected-faults', facts: { faults: 'reply-lost, down' }, isGeneral: false },
+    { code: 'timeouts', facts: {}, isGeneral: true },
+  ]);
 });
 
 test.each([
