@@ -19,6 +19,7 @@ import {
   standingOf,
   updated,
 } from '../../reports/index.ts';
+import { withBugs } from '../../reports/policy/known-bugs.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
 import { otherFilesOf, since } from '../../runs/fingerprints/asked-files.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
@@ -182,7 +183,11 @@ function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {
   const before = jsonFrom(path, baselineSchema, EMPTY_BASELINE);
   const checks = runs.flatMap(({ record }) => checksOfRun(record));
   const words = { reason: reason ?? '', owner: owner ?? '', expires: dayFrom('--expires', expires ?? '9999-12-31') };
-  const after = updated(before, checks, words);
+  const after = withBugs(
+    updated(before, checks, words),
+    before,
+    runs.map(({ record }) => record),
+  );
   const isNew = after.accepted.some((each) => !before.accepted.includes(each));
   if (isNew && (!reason || !owner || !expires))
     throw usageError(

@@ -15,6 +15,10 @@ const acceptedSchema = z.strictObject({
   /** The draft, document or sink, as the check names it. */
   subject: text.describe('the draft, document or sink, as the check names it'),
   check: text,
+  bugs: z
+    .record(text, z.array(text).max(1_000))
+    .optional()
+    .describe('for hooks: by target, each hook with its reason code'),
   reason: text,
   owner: text,
   /** The last valid day, as 2027-01-31. */

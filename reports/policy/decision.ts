@@ -13,6 +13,7 @@ import { isWarningFact, RANDOM_FACT } from '../run/about.ts';
 import { checksOfRun, type Job, type NamedRecord, questionOf, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
 import { effortOf, leftOpen, weaknesses } from './effort.ts';
+import { unknownBugs } from './known-bugs.ts';
 import { boundText, type Evidence, factsOf, isLess, isMeant, isOfTheSame, type Policy } from './policy.ts';
 import type { Decision, Reason } from './reason.ts';
 import { isCommand, refusedCommands } from './refused-commands.ts';
@@ -265,6 +266,7 @@ function ofRun(evidence: Evidence, run: GivenRun, baseline: Baseline, today: str
     ...shortfalls(evidence, run),
     ...bad,
     ...tooManyWarnings(evidence, record).map((why) => reason('no', why)),
+    ...unknownBugs(baseline, record).map((why) => reason('no', why)),
     ...contradiction(record).map((why) => reason('missing', why)),
   ];
   const held = `${counted(required.length - excused, 'required check')} held${excused === 0 ? '' : `, ${excused} accepted by the baseline`}`;

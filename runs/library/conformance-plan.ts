@@ -52,6 +52,8 @@ export interface ConformanceOptions extends TargetOptions, RunOptions {
   readonly sources?: readonly string[];
   /** For a saga: a workflow document, whose steps are searched in place of the suite's cases. */
   readonly workflow?: string;
+  /** For hooks: it throws, or returns false, if their books do not add up. */
+  readonly always?: () => unknown;
   /** `i/n`. */
   readonly shard?: string;
 }
@@ -71,6 +73,8 @@ export function planned(
   const { cases, sources = [], cardKey, probe } = options;
   if (options.workflow !== undefined && role.name !== 'saga')
     throw usageError(`--workflow: the role ${role.name} has no use for it; leave it out`);
+  if (options.always !== undefined && role.name !== 'hooks')
+    throw usageError(`always: the role ${role.name} has no use for it; leave it out`);
   const unknown = cases?.find((id) => !role.cases.some((each) => each.id === id));
   if (unknown !== undefined)
     throw usageError(

@@ -76,6 +76,8 @@ export class ConformanceRun {
   record: OpenRun | undefined;
   /** See `Target.survivesKill`. */
   survivesKill: string | undefined;
+  /** The runner's id of the suite. Without it, two suites with the same options would count as one run and its repeat. */
+  suiteId: string | undefined;
   private readonly input: AnyTarget;
   private readonly options: ConformanceOptions;
   private readonly name: string;
@@ -175,11 +177,9 @@ export class ConformanceRun {
     };
     const { probe, startCmd: run = name } = options;
     const test = probe === undefined ? ofFile : { ...ofFile, ...formOfScripts({ probe, run }) };
-    this.record = openTest(
-      { ...this.planned.header(target?.effort), test },
-      options,
-      `${shown} is still the same ${role.name}`,
-    );
+    const header = this.planned.header(target?.effort);
+    const plan = { ...Object(header.plan), ...(this.suiteId !== undefined && { suiteId: this.suiteId }) };
+    this.record = openTest({ ...header, plan, test }, options, `${shown} is still the same ${role.name}`);
     if (this.isInRunner) this.record.mayBeCutShort();
     return this.record;
   }
@@ -194,7 +194,7 @@ export class ConformanceRun {
       ...this.question,
       patienceMs,
       jobs,
-      target,
+      target: { ...target, always: options.always },
       version: VERSION,
       signal: end.signal,
       ...(workflow === undefined ? {} : { workflow }),

@@ -27,6 +27,7 @@ export interface DescribeOptions extends TestRunner, Omit<ConformanceOptions, Of
 
 /** What vitest and node:test give to the body of a test. */
 interface Context {
+  readonly task?: { readonly suite?: { readonly id: string } };
   skip?(why: string): void;
   diagnostic?(text: string): void;
 }
@@ -56,7 +57,7 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   describe(`${options.name ?? role.name} conformance`, () => {
     for (const test of tests)
       register(it, test.name, test.seconds, async (context) => {
-        const whySkipped = await suite.run(test);
+        const whySkipped = await suite.run(test, context?.task?.suite?.id);
         if (whySkipped !== undefined) context?.skip?.(whySkipped);
       });
     register(it, 'some case applies', 0, async (context) => {

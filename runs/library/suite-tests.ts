@@ -57,8 +57,8 @@ export class SuiteTests {
   }
 
   /** Throws if the test fails, and returns why it is skipped. A retry gets the first verdict, or it could hide a race. */
-  async run(test: Test): Promise<string | undefined> {
-    const { is, text } = this.verdicts.get(test) ?? (await this.judged(test).catch(inTermsOfOptions));
+  async run(test: Test, suiteId?: string): Promise<string | undefined> {
+    const { is, text } = this.verdicts.get(test) ?? (await this.judged(test, suiteId).catch(inTermsOfOptions));
     if (is !== 'failed') return is === 'skipped' ? text : undefined;
     if (this.isLeftToGate) return `left to the gate: ${text.split('\n', 1)[0]}`;
     const own = this.explained.find((each) => each.test === test);
@@ -75,12 +75,13 @@ export class SuiteTests {
   }
 
   private get isLeftToGate(): boolean {
-    return isGated() && this.begun?.run.record?.isWritten === true;
+    return isGated() && this.options.store === true && this.begun?.run.record?.isWritten === true;
   }
 
-  private async judged(test: Test): Promise<Verdict> {
+  private async judged(test: Test, suiteId: string | undefined): Promise<Verdict> {
     if (this.begun === undefined) {
       const run = this.begin();
+      run.suiteId = suiteId;
       this.begun = { run, suite: new SuiteInPieces(run.role, run.question) };
     }
     const { run, suite } = this.begun;

@@ -4,9 +4,10 @@
  */
 import fc from 'fast-check';
 import { SINK_MUTANTS } from '../../conformance/sink/builtin.ts';
+import { runSuite } from '../../harness/runner/suite.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
 import { hooksSchedules, runSchedule, sinkSchedules } from '../../runs/fast-check/index.ts';
-import { runConformance } from '../../runs/library/conformance.ts';
+import { ConformanceRun } from '../../runs/library/conformance.ts';
 import { MUTANTS, VARIANTS } from '../conformance/sink/hooks/mutants.ts';
 
 const RUNS = 200;
@@ -37,20 +38,29 @@ async function checked(target: string | CreateHooks) {
       );
 }
 
-const counts = { faulty: 0, caught: 0, caughtOnlyBySearch: 0, right: 0, blamed: 0 };
+/** It ends at the first failure, without shrinking it. */
+async function isFoundBySearch(target: string | CreateHooks): Promise<boolean> {
+  const found = new AbortController();
+  const options = { searchOnly: true, runs: RUNS, failFast: true, signal: found.signal };
+  const run = new ConformanceRun(typeof target === 'string' ? 'sink' : 'hooks', target, options);
+  const searching = (_played: number, _of: unknown, failures: number) => failures > 0 && found.abort();
+  await run.judge((asked) => runSuite(run.role, { ...asked, searching }));
+  return found.signal.aborted;
+}
+
+async function resultFor(target: string | CreateHooks, isRight: boolean): Promise<string> {
+  const { failed, errorInstance } = await checked(target);
+  if (String(errorInstance).startsWith('Error: not judged')) return 'not judged';
+  if (isRight) return failed ? 'right and blamed' : 'right and passed';
+  if (await isFoundBySearch(target)) return failed ? 'caught by both' : 'caught only by the search';
+  return failed ? 'caught only by fast-check' : 'missed by both';
+}
+
+const counts: Record<string, number> = {};
 const programs = (role === 'sink' ? sinks : hooks).filter((_, index) => index % Number(step) === 0);
 for (const { name, isRight, target } of programs) {
-  /** Schedules need the virtual clock. */
-  if (name === 'reference+keepsItsOwnTime') continue;
-  const { failed, numRuns, errorInstance } = await checked(target);
-  counts[isRight ? 'right' : 'faulty']++;
-  if (failed) {
-    counts[isRight ? 'blamed' : 'caught']++;
-    print(`${name}: ${isRight ? 'BLAMED' : 'caught'} in run ${numRuns}: ${String(errorInstance).split('\n')[0]}`);
-  } else if (!isRight) {
-    const { exitCode } = await runConformance(role, target, { searchOnly: true, runs: RUNS, failFast: true });
-    if (exitCode === 1) counts.caughtOnlyBySearch++;
-    print(`${name}: ${exitCode === 1 ? 'caught ONLY BY THE SEARCH' : 'missed by both'}`);
-  }
+  const result = await resultFor(target, isRight);
+  counts[result] = (counts[result] ?? 0) + 1;
+  print(`${name}: ${result}`);
 }
 print(JSON.stringify(counts));

@@ -8,28 +8,35 @@ import { ModuleProcess } from './module-process.ts';
 const LOG_KEPT = 64 * 1024;
 const CANNOT_COPY =
   'state outside the instance survives a kill, since host.disk has a value that no other process can get. Store plain data there to test that';
+/** The harness has loaded the module too, and may have its port or its lock. */
+const cannotRunTwice = (what: string): string =>
+  `state outside the instance survives a kill, since the module does not start in a second process: ${what}`;
+
+/** What all starts of one module have shown. */
+interface Isolation {
+  hasAnswered: boolean;
+  /** Why it must stay in this process. */
+  whyNot: string | undefined;
+}
 
 /** Adds `isolated` to the target that runs the module in this process. */
 export function withIsolation(inProcess: Target, file: string, factory: string): Target {
   const disks = new Map<string, Map<string, unknown>>();
-  let canCopy = true;
-  const cannotCopy = (): void => {
-    canCopy = false;
-  };
+  const isolation: Isolation = { hasAnswered: false, whyNot: undefined };
   const isolated: Target = {
     ...inProcess,
     async start(dataDir) {
       const disk = disks.get(dataDir) ?? new Map<string, unknown>();
       disks.set(dataDir, disk);
-      return new ModuleLife({ file, factory, dataDir, disk, cannotCopy });
+      return new ModuleLife({ file, factory, dataDir, disk, isolation });
     },
     diskOf: (dataDir) => disks.get(dataDir),
     forget: (dataDir) => void disks.delete(dataDir),
   };
   return {
     ...inProcess,
-    isolated: () => (canCopy ? isolated : undefined),
-    survivesKill: () => (canCopy ? undefined : CANNOT_COPY),
+    isolated: () => (isolation.whyNot === undefined ? isolated : undefined),
+    survivesKill: () => isolation.whyNot,
   };
 }
 
@@ -38,7 +45,7 @@ interface Start {
   readonly factory: string;
   readonly dataDir: string;
   readonly disk: Map<string, unknown>;
-  cannotCopy(): void;
+  readonly isolation: Isolation;
 }
 
 class ModuleLife implements Life {
@@ -53,10 +60,13 @@ class ModuleLife implements Life {
   }
 
   connect(ears: WireEars): Wire {
-    const { factory, dataDir, disk } = this.start;
+    const { factory, dataDir, disk, isolation } = this.start;
     this.ears = ears;
     this.module.send({ type: 'create target', factory, dataDir, disk });
-    void this.module.ended.then((what) => this.ears?.trouble({ kind: 'closed', what }));
+    void this.module.ended.then((what) => {
+      if (this.ears !== undefined && !isolation.hasAnswered) isolation.whyNot = cannotRunTwice(what);
+      this.ears?.trouble({ kind: 'closed', what });
+    });
     return { send: (message) => this.module.send({ type: 'rpc', message }), close: () => {} };
   }
 
@@ -80,8 +90,9 @@ class ModuleLife implements Life {
     if (ears === undefined) return;
     if (message.type === 'set') start.disk.set(message.key, message.value);
     else if (message.type === 'delete') start.disk.delete(message.key);
-    else if (message.type === 'cannot copy') start.cannotCopy();
+    else if (message.type === 'cannot copy') start.isolation.whyNot = CANNOT_COPY;
     else if (message.type === 'rpc') {
+      start.isolation.hasAnswered = true;
       this.exception = message.exception;
       ears.message(message.message);
     }

@@ -28,6 +28,8 @@ export const HOOKS_REASONS = {
   'hooks/overtaken': FACTS,
   /** A late reserve made a new hold for a key whose hold had ended. */
   'hooks/revived': FACTS,
+  /** After a late reserve, a payment was no longer found. */
+  'hooks/reopened': FACTS,
   /** Its answers were right at first, and wrong after several failures in a row. */
   'hooks/gives-up': FACTS,
   /** It was killed at work, and the calls after that went wrong. */

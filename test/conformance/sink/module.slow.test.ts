@@ -9,11 +9,11 @@ import { inFolder } from './hooks/run.ts';
 
 const BUILTIN = JSON.stringify(join(dirname(COMMAND[0]), '../conformance/builtin.js'));
 
-const tested = (body: string) =>
+const tested = (body: string, atTheTop = '') =>
   inFolder((folder) => {
     const file = join(folder, 'sink.mjs');
     const top = `import { referenceSink } from ${BUILTIN}; const create = referenceSink(), variable = new Map();`;
-    writeFileSync(file, `${top}\nexport async function createSink(host) { ${body} }`);
+    writeFileSync(file, `${top}${atTheTop}\nexport async function createSink(host) { ${body} }`);
     return runConformance('sink', `module:${file}`, { cases: ['alone-after-a-day'] });
   });
 
@@ -35,6 +35,12 @@ test.concurrent('an instance of a class on host.disk keeps its methods, and the 
     host.disk.set('own', new (class { use() {} })());
     return create(host);`);
   expect([ok, text]).toEqual([true, expect.stringContaining('survives a kill')]);
+});
+
+test.concurrent('a module that takes a lock when it is loaded still passes, and the pass says what that costs', async () => {
+  const lock = `import { mkdirSync } from 'node:fs'; mkdirSync(new URL('lock', import.meta.url));`;
+  const { ok, text } = await tested('return create(host);', lock);
+  expect([ok, text]).toEqual([true, expect.stringMatching(/survives a kill.*EEXIST/s)]);
 });
 
 test.concurrent('an exception in its own process has its line', async () => {

@@ -23,7 +23,7 @@ afterEach(() => {
   project.remove();
 });
 
-async function shown(hooks: CreateHooks, options: Partial<DescribeOptions>, filter = /./) {
+async function shown(hooks: CreateHooks, options: Partial<DescribeOptions>, filter = /./, id = 'a') {
   const bodies: ((context: object) => Promise<void>)[] = [];
   const [failed, skipped, notes] = [[], [], []] as [Error[], string[], string[]];
   describeConformance('hooks', hooks, {
@@ -31,7 +31,11 @@ async function shown(hooks: CreateHooks, options: Partial<DescribeOptions>, filt
     describe: (_, body) => body(),
     it: (name, body) => filter.test(name) && bodies.push(body),
   });
-  const context = { skip: (why: string) => skipped.push(why), diagnostic: (text: string) => notes.push(text) };
+  const context = {
+    task: { suite: { id } },
+    skip: (why: string) => skipped.push(why),
+    diagnostic: (text: string) => notes.push(text),
+  };
   for (const body of bodies) await body(context).catch((error: Error) => failed.push(error));
   return { failed: failed.map(({ message }) => message), skipped, notes };
 }
@@ -103,6 +107,7 @@ test('a suite leaves one record, which counts only if it is whole and its source
 test('under FINALITY_GATED only a stored suite leaves its failures to the gate', async () => {
   vi.stubEnv('FINALITY_GATED', 'true');
   expect((await shown(cards(leavesNoMark), FEW)).failed).toHaveLength(2);
+  expect((await shown(cards(leavesNoMark), { ...FEW, events: 'aside.ndjson' })).failed).toHaveLength(2);
   const { failed, skipped } = await shown(cards(leavesNoMark), { ...FEW, ...STORED, html: 'run.html' });
   expect([failed, skipped]).toEqual([[], Array(2).fill(expect.stringMatching(/^left to the gate/))]);
   expect(readFileSync('run.html', 'utf8')).toContain('Rules that are broken');
@@ -134,4 +139,35 @@ fullTest('a baseline accepts a bug that a case and the search find, and refuses 
   expect(judged('--baseline', 'known.json').code).toBe(0);
   await anew(cards(leavesNoMark, refusesARepeat));
   expect(judged('--baseline', 'known.json').code).toBe(1);
+});
+
+test('one suite does not stand in for another that has the same options', async () => {
+  for (const id of ['pay', 'stock']) await shown(cards(), { ...FEW, ...STORED }, /./, id);
+  gate('--write-policy', 'policy.json');
+  expect(judged().code).toBe(0);
+  rmSync('.finality', { recursive: true });
+  await shown(cards(), { ...FEW, ...STORED }, /./, 'pay');
+  expect(judged()).toMatchObject({ code: 2, out: expect.stringContaining('1 of 2 runs') });
+});
+
+test('a baseline accepts neither another service, nor another bug in the same checks', async () => {
+  const options = { cases: ['hooks-repeats'], ...STORED };
+  const withBaseline = (...words: readonly string[]) => judged('--baseline', 'known.json', ...words);
+  await shown(cards(refusesARepeat), options);
+  gate('--write-policy', 'policy.json');
+  expect(withBaseline('--update-baseline', '--reason=later', '--owner=cards', '--expires=2099-01-01').code).toBe(0);
+
+  await shown(cards(refusesARepeat), { ...options, name: 'refunds' });
+  expect(withBaseline()).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('the refunds: the baseline does not know'),
+  });
+
+  rmSync('.finality', { recursive: true });
+  let payments = 0;
+  await shown(
+    cards(() => ({ post: () => ({ outcome: 'done', reference: `payment-${++payments}` }) })),
+    options,
+  );
+  expect(withBaseline()).toMatchObject({ code: 1, out: expect.stringContaining('the bug "post hooks/twice"') });
 });

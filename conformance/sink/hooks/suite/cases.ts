@@ -28,7 +28,7 @@ export const NEEDS = {
   balance: ({ driver, callsProvider, canReserve, source }) =>
     driver.rig.audit !== undefined || (canReserve && !callsProvider && source.file?.sample === undefined)
       ? null
-      : 'only for hooks whose balances the test can read; an effects file with "always" shows one',
+      : 'only for hooks whose balances the test can read; "always" shows one, as an option of a test or in an effects file',
   kills: (trial) => trial.options.target.cannotCrash,
 } as const satisfies Record<string, (trial: HooksTrial) => string | null>;
 
@@ -73,6 +73,7 @@ async function repeats(trial: HooksTrial, between: () => unknown): Promise<void>
   await trial.finish('lookUp', order);
   if (!trial.canReserve) return;
   await trial.call('reserve', order);
+  await trial.blaming({ hook: 'reserve', code: 'hooks/reopened' }, () => trial.finish('lookUp', order));
   const [other, third] = [await held(trial), await held(trial, {})];
   await between();
   await ended(trial, third, 'post');

@@ -26,7 +26,9 @@ export class Funds {
     const { trial, account } = this;
     /** Funds that others share must not be held. */
     if ((await trial.driver.lookUpElsewhere(await account.plain('post'))) !== 'absent')
-      throw new NotApplicable('the books are not in FINALITY_DATA_DIR, and no file has "always"');
+      throw new NotApplicable(
+        'the books are not in FINALITY_DATA_DIR, and neither the test nor a file has "always", which checks their sums',
+      );
     const free = await this.measure();
     this.opening = free + account.spent;
     /** A limit on all holds of a day looks the same, so nobody is blamed. */

@@ -84,6 +84,19 @@ export function auditing({ file }: Source, connection: Connection, database?: Ho
   };
 }
 
+/** Adds the option `always` of a test, which throws or returns false if the books are wrong. */
+export function withInvariant(audit: Audit | undefined, always: (() => unknown) | undefined): Audit | undefined {
+  if (always === undefined) return audit;
+  return async () => {
+    try {
+      if ((await always()) === false) return '"always" returns false';
+    } catch (error) {
+      return `"always" throws: ${Object(error).message ?? error}`;
+    }
+    return audit?.();
+  };
+}
+
 const LIST_BY_ID = '"list" needs the id from a response, which may be lost: let it find the holds of {order}';
 
 export function listing({ file }: Source, connection: Connection, database?: HooksDatabase): Listing | undefined {

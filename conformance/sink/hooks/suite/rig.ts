@@ -3,6 +3,7 @@
 import { mkdtempSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { refuseDaemonOfSetup } from '../../../../harness/power/run.ts';
+import type { Target } from '../../../../harness/process/targets/target.ts';
 import type { TrialOptions } from '../../../../harness/trial.ts';
 import { killStrays } from '../../../../io/launch/process.ts';
 import { removeUnlessMounted } from '../../../../io/mounts.ts';
@@ -14,7 +15,7 @@ import { mockedBooks } from './books.ts';
 import { HooksDatabase } from './database.ts';
 import type { SharedServer } from './database-server.ts';
 import { functionInstance, Instances, moduleInstance } from './instances.ts';
-import { type Audit, auditing, type Listing, listing, setUp, setUpDatabase } from './own-books.ts';
+import { type Audit, auditing, type Listing, listing, setUp, setUpDatabase, withInvariant } from './own-books.ts';
 import { ProviderServer } from './provider-server.ts';
 import { TestProvider } from './test-provider.ts';
 
@@ -27,6 +28,7 @@ export interface Hooked {
   readonly databases: SharedServer | undefined;
   /** If the hooks are given as a function. */
   readonly create?: CreateHooks;
+  readonly always?: Target['always'];
 }
 
 export class Rig {
@@ -41,16 +43,18 @@ export class Rig {
   readonly dataDir: string;
   private readonly power: TrialOptions['power'];
   private readonly create: CreateHooks | undefined;
+  private readonly always: Target['always'];
   private instances: Instances | undefined;
   private changes: ChangeWatch | undefined;
 
   constructor(
-    { source, databases, create }: Hooked,
+    { source, databases, create, always }: Hooked,
     { nonce = '', dataDir, power }: Pick<TrialOptions, 'nonce' | 'dataDir' | 'power'>,
   ) {
     const { file } = source;
     this.source = source;
     this.create = create;
+    this.always = always;
     this.dataDir = dataDir();
     this.power = power;
     this.database = databases && new HooksDatabase(databases.server, this.dataDir);
@@ -78,7 +82,7 @@ export class Rig {
       await setUp(source, this.connection);
       await refuseDaemonOfSetup(dataDir);
       this.power?.settle(dataDir);
-      this.audit = auditing(source, this.connection, database);
+      this.audit = withInvariant(auditing(source, this.connection, database), this.always);
       this.list = listing(source, this.connection, database);
     }
     await this.connection.start();

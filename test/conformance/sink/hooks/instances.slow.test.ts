@@ -1,9 +1,10 @@
 /** Hooks in JavaScript: what a kill takes, their names, their exceptions, and who is blamed. */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { type CreateHooks, failureMessage, type HookFields, runConformance } from '../../../../index.ts';
-import { cards, leavesNoMark } from './gift-cards.ts';
-import { blamedIn, PROGRAMS, testModule } from './run.ts';
+import { cards, cardsOn, leavesNoMark } from './gift-cards.ts';
+import { blamedIn, inFolder, PROGRAMS, testModule } from './run.ts';
 
 const PLAIN = { cases: ['hooks-plain'] };
 const RESTARTS = { cases: ['hooks-restarts'] };
@@ -102,4 +103,31 @@ describe('a post that relies on never getting a released key', () => {
     );
     expect(failureMessage(result)).toMatch(/^the hook release leaves its hold, or post accepts a hold that has ended/);
   });
+});
+
+test('a module may import by the aliases of its tsconfig.json', () =>
+  inFolder(async (folder) => {
+    writeFileSync(join(folder, 'tsconfig.json'), '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }');
+    writeFileSync(join(folder, 'cards.ts'), `export { createHooks } from ${CARDS};`);
+    writeFileSync(join(folder, 'hooks.ts'), "export { createHooks } from '@/cards';");
+    const { ok, text } = await runConformance('hooks', `hooks:module:${join(folder, 'hooks.ts')}`, PLAIN);
+    expect(ok, text).toBe(true);
+  }));
+
+test.each([
+  [false, []],
+  [true, ['release hooks/wrong-balance']],
+])('`always` shows the sums of books outside the folder; a release credits twice: %s', async (creditsTwice, blamed) => {
+  const books = new Map<string, string>();
+  let credits = 0;
+  function release(fields: HookFields) {
+    if (creditsTwice || books.get(fields.key) !== 'released') credits++;
+    return cardsOn(books).release(fields);
+  }
+  const always = () => expect([...books.values()].filter((state) => state === 'released')).toHaveLength(credits);
+  const { result, ok } = await runConformance('hooks', () => ({ ...cardsOn(books), release }), {
+    cases: ['hooks-balance'],
+    always,
+  });
+  expect([ok, blamedIn(result)]).toEqual([!creditsTwice, blamed]);
 });

@@ -3,8 +3,10 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Code } from '../../../../conformance/sink/hooks/suite/judge.ts';
 import type { Setting } from '../../../../kit/hooks/open.ts';
+import type { HookFields } from '../../../../kit/sink/hook-names.ts';
 import type { HookCall, HookName, Hooks } from '../../../../kit/sink/hooks.ts';
 import { MADE, NO_REPLY, OnProvider, OwnBooks, Refunding, type Said, TIMEOUT, Wallet } from './designs.ts';
+import { cards, cardsOn } from './gift-cards.ts';
 
 export type Design = (setting: Setting) => object;
 
@@ -198,6 +200,13 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     own((h, r) => ({
       reserve: (c) => r.reserve(c).finally(() => h.memory.set(c.handleId, c.reservationId)),
       release: (c) => r.release(c).then(() => r.release({ ...c, reservationId: h.memory.get(c.handleId) ?? '' })) }))],
+  ownReserveUpserts: ['reserve', 'reopened', 'repeats', cards((books) => {
+    const reserve = (c: HookFields) => {
+      if (books.get(c.key) === 'posted') books.set(c.key, 'held');
+      return cardsOn(books).reserve(c);
+    };
+    return { reserve };
+  }) as Design],
   ownPostsAgain: ['post', 'twice', 'repeats',
     own((_, r) => ({ post: (c) => r.post(c).then((said) => (said === 'refused' ? said : { outcome: 'done', reference: randomUUID() })) }))],
   ownReleaseDoesNothing: ['release', 'posted-after-release', 'plain', own(() => ({ release: async () => 'done' }))],

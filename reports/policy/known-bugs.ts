@@ -1,0 +1,45 @@
+/**
+ * All hooks have one subject and the same few checks, so those do not tell one service or one bug from another. An entry of a
+ * baseline therefore also names the bugs that each target had when it was written. An entry without them accepts any.
+ */
+import { checksOfRun, type RunRecord } from '../run/index.ts';
+import { type Accepted, type Baseline, isOf } from './baseline.ts';
+
+const violationsIn = (record: RunRecord): RunRecord['checks'] =>
+  checksOfRun(record).filter(({ verdict }) => verdict === 'violated');
+const targetOf = ({ header }: RunRecord): string => String(Object(header.plan).target);
+const concerns = (entry: Accepted, record: RunRecord): boolean =>
+  Object(record.header.plan).role === 'hooks' && violationsIn(record).some((check) => isOf(entry, check));
+
+/** A bug is a hook with a reason code, such as `post hooks/twice`. */
+function bugsIn(record: RunRecord): readonly string[] {
+  const reasons = violationsIn(record).flatMap(({ shows }) => shows.flatMap((evidence) => evidence.reasons ?? []));
+  return [...new Set(reasons.map(({ code, facts }) => `${facts.hook} ${code}`))];
+}
+
+const bugsBeyond = ({ bugs }: Accepted, record: RunRecord): readonly string[] =>
+  bugsIn(record).filter((bug) => bugs?.[targetOf(record)]?.includes(bug) !== true);
+
+/** Why the entries for the failed checks of this run do not cover it; none if they do. */
+export function unknownBugs({ accepted }: Baseline, record: RunRecord): readonly string[] {
+  const entries = accepted.filter((entry) => concerns(entry, record));
+  if (entries.length === 0 || entries.some(({ bugs }) => bugs === undefined)) return [];
+  return bugsIn(record)
+    .filter((bug) => entries.every((entry) => bugsBeyond(entry, record).includes(bug)))
+    .map((bug) => `${targetOf(record)}: the baseline does not know the bug "${bug}"`);
+}
+
+/** Adds the bugs of these runs to the new entries, and to those that name bugs already. */
+export function withBugs(updated: Baseline, before: Baseline, records: readonly RunRecord[]): Baseline {
+  function widened(entry: Accepted, record: RunRecord): Accepted {
+    const added = concerns(entry, record) ? bugsBeyond(entry, record) : [];
+    if (added.length === 0) return entry;
+    const target = targetOf(record);
+    return { ...entry, bugs: { ...entry.bugs, [target]: [...(entry.bugs?.[target] ?? []), ...added].sort() } };
+  }
+  const acceptsAny = (entry: Accepted): boolean => entry.bugs === undefined && before.accepted.includes(entry);
+  return {
+    ...updated,
+    accepted: updated.accepted.map((entry) => (acceptsAny(entry) ? entry : records.reduce(widened, entry))),
+  };
+}
