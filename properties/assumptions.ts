@@ -28,7 +28,7 @@ export const ASSUMPTIONS: Readonly<Record<AssumptionId, Assumption>> = {
   },
   A7: {
     statement:
-      'Some required child prepares, or a coordinator attempts a decision in the end. Otherwise no timer runs, and the log may stay empty for ever (AMB-07).',
+      'Some required child prepares, or a write of a coordinator reaches the log in the end. Otherwise no timer runs, and the log may stay empty for ever (AMB-07).',
     clause: null,
     droppedBy: '--allow coordinator-crash,loss=2 --without A7',
   },

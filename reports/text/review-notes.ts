@@ -2,10 +2,10 @@
 
 export const BASIS: readonly string[] = [
   'This review and its models are model-written, and the author of the draft has not seen them. `finality findings` computes every run, and checks every repair, anew.',
-  'Our copy of the draft lacks its headings, three lists and the beginnings of three rules. So we have reconstructed the section numbers, of which the text confirms only 13. Each place also has words to search for.',
+  'Our copy of the draft lacks its headings, three lists and the beginnings of three rules. So we have reconstructed the section numbers, of which the text confirms only Section 13. Each place also has words to search for.',
   'We have not seen the companion drafts on handles and on code points. They may answer some of this.',
   'A run is a shortest one in our repaired model, `reference`, with the rule in question changed back. Its children `pay`, `book` and `notify` are those of the example in the draft. "The log" is the CDL, a write is a CAS, and `>` marks the steps that conflict, or the last ones of a run that is stuck. Prepare requests are not shown.',
-  'Ids such as AMB-03 are ours, and `finality explain` takes them. The commands run in a clone of composite-finality, and nothing here depends on running them.',
+  'Ids such as AMB-03 and RCPT (a receipt must be true) are ours, and `finality explain` takes them. The commands run in a clone of composite-finality, and nothing here depends on running them.',
 ];
 
 export const FURTHER_QUESTIONS: readonly string[] = [

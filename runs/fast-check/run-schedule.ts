@@ -28,10 +28,11 @@ const OPTIONS = [
 
 export interface RunScheduleOptions extends Pick<ConformanceOptions, (typeof OPTIONS)[number]> {
   /** For your own assertions. It is called once the schedule has passed and the target has stopped, before `dataDir` is removed. */
-  readonly afterwards?: (run: ScheduleRun & { readonly dataDir: string }) => unknown;
+  readonly afterwards?: (run: ScheduleRun) => unknown;
 }
 
 export interface ScheduleRun {
+  readonly dataDir: string;
   /** The faults that were injected, in their order. */
   readonly applied: readonly Injection<string>[];
   /** The faults whose call never came, or could not have them. */
@@ -40,25 +41,25 @@ export interface ScheduleRun {
   readonly notSeen: readonly string[];
 }
 
-/** It rejects with the explained failure, and also if the schedule could not be judged. */
+/** It rejects with the explained failure, and also if the schedule could not be judged. It has no value, so a property can return it. */
 export function runSchedule(
   role: 'hooks',
   target: CreateHooks | string,
   schedule: HooksSchedule,
   options?: RunScheduleOptions,
-): Promise<ScheduleRun>;
+): Promise<void>;
 export function runSchedule(
   role: 'sink',
   target: TargetInput,
   schedule: SinkSchedule,
   options?: RunScheduleOptions,
-): Promise<ScheduleRun>;
+): Promise<void>;
 export async function runSchedule(
   role: 'sink' | 'hooks',
   target: AnyTarget,
   schedule: SinkSchedule | HooksSchedule,
   { afterwards, ...options }: RunScheduleOptions = {},
-): Promise<ScheduleRun> {
+): Promise<void> {
   const unknown = Object.keys(options).find((name) => !OPTIONS.some((known) => known === name));
   if (unknown !== undefined)
     throw usageError(`runSchedule has no option "${unknown}"`, `It has ${OPTIONS.join(', ')} and afterwards.`);
@@ -69,7 +70,8 @@ export async function runSchedule(
   let play: Play | undefined;
   let dataDir = '';
 
-  function outcomeOf(judged: ConformanceResult): ScheduleRun {
+  /** It throws unless the schedule has passed. */
+  function passedRun(judged: ConformanceResult): ScheduleRun {
     const result = run.described(judged);
     /** Such as one in which the target makes up months of retries. fast-check fails if it has to skip too many. */
     fc.pre(play?.result.verdict.verdict !== 'not applicable');
@@ -78,11 +80,11 @@ export async function runSchedule(
     const applied = play.schedule.steps;
     const isApplied = ({ at, fault }: Injection<string>): boolean =>
       applied.some((each) => each.at === at && each.fault === fault);
-    return { applied, unapplied: schedule.steps.filter((step) => !isApplied(step)), notSeen: result.unseen };
+    return { dataDir, applied, unapplied: schedule.steps.filter((step) => !isApplied(step)), notSeen: result.unseen };
   }
 
   try {
-    const judged = await run.judge(async (asked) => {
+    await run.judge(async (asked) => {
       const result = await runSuite(run.role, {
         ...asked,
         dataDir: (...given) => {
@@ -93,10 +95,10 @@ export async function runSchedule(
           play = played;
         },
       });
-      await afterwards?.({ ...outcomeOf(result), dataDir });
+      const passed = passedRun(result);
+      if ((await afterwards?.(passed)) === false) throw new Error('afterwards has returned false');
       return result;
     });
-    return outcomeOf(judged);
   } finally {
     run.record?.close();
   }

@@ -14,7 +14,7 @@ import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
 import { taskPlanLanguage } from '../../sims/systems/delegation/plan-script.ts';
 import { orThrow, usageError } from '../input-error.ts';
 import type { SimulationInput } from '../inputs/simulation-input.ts';
-import { firstViolation, stepsOf } from './single-run.ts';
+import { firstViolation, propertiesNamed, stepsOf } from './single-run.ts';
 
 /** A list of entries. A YAML file must be a mapping, so the list may also be the only field, `plan`. */
 export const PLAN_FILE: DocumentKind<unknown> = {
@@ -37,7 +37,7 @@ export function planSubjectOf({ kind, system, act }: SimulationInput): PlanSubje
   );
 }
 
-type Recorded = Recording & { readonly scenario: AnyScenario };
+type Recorded = Recording & { readonly scenario: AnyScenario; readonly unjudged: System['properties'] };
 
 /** The run of one plan. `Id`: the properties of its kind of document. */
 export class PlanRun<Id extends string, Entry> {
@@ -73,13 +73,23 @@ export class PlanRun<Id extends string, Entry> {
     return firstViolation(this.#subject.system, this.#recorded, properties)?.text;
   }
 
-  /** Throws, with the steps, if the run violates one of these properties or was cut short. */
+  /** Says in one sentence which of these properties the run does not decide, if there is one. */
+  undecided(...properties: readonly Id[]): string | undefined {
+    const open = propertiesNamed(this.#subject.system, properties).filter((each) =>
+      this.#recorded.unjudged.includes(each),
+    );
+    const why = this.quiet ? 'the run ends in doubt' : 'the run has reached its limit of events';
+    return open.length === 0 ? undefined : `${open.map(({ id }) => id).join(', ')} could not be judged, since ${why}`;
+  }
+
+  /** Throws, with the steps, if the run violates one of these properties or does not decide it. */
   assertHolds(...properties: readonly Id[]): void {
     const { system } = this.#subject;
     const violation = firstViolation(system, this.#recorded, properties);
     if (violation !== undefined)
       throw new Error([violation.text, ...stepsOf(system, this.#recorded, violation.at)].join('\n'));
-    if (!this.quiet) throw new Error(`${CUT_SHORT}\n${stepsOf(system, this.#recorded).join('\n')}`);
+    const undecided = this.undecided(...properties);
+    if (undecided !== undefined) throw new Error([undecided, ...stepsOf(system, this.#recorded)].join('\n'));
   }
 
   /** The steps, and the entries that never applied. */
@@ -89,12 +99,12 @@ export class PlanRun<Id extends string, Entry> {
   }
 }
 
-export const CUT_SHORT = 'the run did not come to rest within its limit of events, so its end is not judged';
-
 function record<Entry>({ system, language }: PlanSubject<Entry>, plan: readonly Entry[], source = ''): Recorded {
   const { act, scenario, cues } = orThrow(source, language.scriptOf(plan));
   const simulation = system.simulation(act, scenario);
-  return { scenario, ...recordingOf(system, act, simulation, choicesOnCue(cues, simulation.sites)) };
+  const recording = recordingOf(system, act, simulation, choicesOnCue(cues, simulation.sites));
+  const unjudged = system.properties.filter((_, index) => simulation.counters.unjudged[index] !== 0);
+  return { ...recording, scenario, unjudged };
 }
 
 const isEnd = ({ type }: Observation): boolean => type === 'run.ended' || type === 'task.ended';
@@ -108,6 +118,9 @@ function unappliedIn<Entry>(subject: PlanSubject<Entry>, plan: readonly Entry[],
   const unapplied: Entry[] = [];
   let needed = plan;
   for (const [index, entry] of [...plan.entries()].reverse()) {
+    /** The first setting of each name holds for the whole run, also if it has made no difference. */
+    const setting: unknown = Object(entry).with;
+    if (setting !== undefined && plan.findIndex((each) => Object(each).with === setting) === index) continue;
     const without = needed.toSpliced(index, 1);
     if (courseOf(record(subject, without)) !== course) continue;
     needed = without;

@@ -29,7 +29,7 @@ import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-
 import { notice } from '../notices.ts';
 import { headerOf, type OpenRun } from '../store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../store/results.ts';
-import { CUT_SHORT, PLAN_FILE, PlanRun, planSubjectOf } from './fault-plan.ts';
+import { PLAN_FILE, PlanRun, planSubjectOf } from './fault-plan.ts';
 import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
 import { finish, finishPart, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { onWorkers, type WorkerOptions, workersFrom } from './work.ts';
@@ -113,7 +113,8 @@ export function runOfPlan(
   const ending = (exitCode: ExitCode, verdict: string) => ({ exitCode, lines: [...String(run).split('\n'), verdict] });
   const violation = run.violation();
   if (violation !== undefined) return ending(EXIT.violated, `violated: ${violation}`);
-  if (!run.quiet) return ending(EXIT.inconclusive, `inconclusive: ${CUT_SHORT}`);
+  const undecided = run.undecided();
+  if (undecided !== undefined) return ending(EXIT.inconclusive, `inconclusive: ${undecided}`);
   if (run.unapplied.length > 0)
     return ending(
       EXIT.inconclusive,

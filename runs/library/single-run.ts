@@ -32,34 +32,37 @@ export function stepsOf(
   const shown = cut.filter(
     ({ seq, type, role }) => steps.has(seq) || ALWAYS_SHOWN.has(type) || (type === 'stepped' && role === 'engine'),
   );
-  /** A party that waits retries for a long time, so a step is shown once, with its count. */
-  const repeats = new Map<string, { readonly at: number; readonly times: number }>();
+  /** A party that waits retries for a long time, so a step is shown once, with its count. A crash is no retry. */
+  const repeats = new Map<string, { readonly text: string; readonly at: number; readonly times: number }>();
   for (const each of shown) {
     const violated = violations.filter(({ at }) => at === each.seq).map(({ property }) => property);
     const text = `${sentence(each, isShared, words[each.seq])}${violated.length === 0 ? '' : `  <- violates ${violated.join(', ')}`}`;
-    const { at, times } = repeats.get(text) ?? { at: each.at, times: 0 };
-    repeats.set(text, { at, times: times + 1 });
+    const key = each.type === 'crashed' || each.type === 'restarted' ? String(each.seq) : text;
+    const { at, times } = repeats.get(key) ?? { at: each.at, times: 0 };
+    repeats.set(key, { text, at, times: times + 1 });
   }
-  const lines = [...repeats].map(
-    ([text, { at, times }]) => `${String(at).padStart(8)} ms  ${text}${times === 1 ? '' : ` (first of ${times})`}`,
+  const lines = [...repeats.values()].map(
+    ({ text, at, times }) => `${String(at).padStart(8)} ms  ${text}${times === 1 ? '' : ` (first of ${times})`}`,
   );
   if (lines.length <= MAX_PRINTED_STEPS) return lines;
   const half = MAX_PRINTED_STEPS / 2;
   return lines.toSpliced(half, lines.length - MAX_PRINTED_STEPS, `  (${lines.length - MAX_PRINTED_STEPS} more steps)`);
 }
 
-/** Of these properties, or without any, of those that are required of the draft. */
+/** Without ids, those that are required of the draft. */
+export function propertiesNamed(system: System, ids: readonly string[]): System['properties'] {
+  const known = system.properties.map(({ id }) => id);
+  const unknown = ids.find((id) => !known.includes(id));
+  if (unknown !== undefined) throw new RangeError(`${system.name} has no property ${unknown}; use ${known.join(', ')}`);
+  return system.properties.filter((each) => (ids.length === 0 ? system.isRequired(each) : ids.includes(each.id)));
+}
+
 export function firstViolation(
   system: System,
   { violations }: Pick<Run, 'violations'>,
   ids: readonly string[],
 ): { readonly text: string; readonly at: number } | undefined {
-  const known = system.properties.map(({ id }) => id);
-  const unknown = ids.find((id) => !known.includes(id));
-  if (unknown !== undefined) throw new RangeError(`${system.name} has no property ${unknown}; use ${known.join(', ')}`);
-  const asserted = system.properties.filter((each) =>
-    ids.length === 0 ? system.isRequired(each) : ids.includes(each.id),
-  );
+  const asserted = propertiesNamed(system, ids);
   for (const { property, at } of violations.toSorted((a, b) => a.at - b.at)) {
     const rule = asserted.find(({ id }) => id === property)?.rule;
     if (rule !== undefined) return { text: `${property} is violated under ${system.name}: ${rule}`, at };

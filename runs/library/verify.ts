@@ -2,7 +2,7 @@
 
 import type { VerificationResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
-import { verificationText } from '../../reports/index.ts';
+import { quoted, verificationText, withOptions } from '../../reports/index.ts';
 import type { Act } from '../../sims/composite/act.ts';
 import { NO_DEADLOCK } from '../../sims/generic-engine/deadlock-verdict.ts';
 import { OpenSystem } from '../../sims/generic-engine/system.ts';
@@ -141,7 +141,11 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   const run = openRun({ ...headerOf('verification', asked.files, plan), test }, options);
   const { value, seconds } = await inSlices(slices, progressText, options);
   const { interrupted, withoutEffect } = value;
-  const result: VerificationResult = { ...value.result, ...(model && { model }), ...(unchecked && { unchecked }) };
+  const result: VerificationResult = {
+    ...(search === compositeSearch ? withEndlessRunsRepeated(value.result, asked, options) : value.result),
+    ...(model && { model }),
+    ...(unchecked && { unchecked }),
+  };
   notice(`${result.states} states in ${seconds.toFixed(1)} s`);
   if (withoutEffect !== undefined && search === compositeSearch) notice(`note: ${withoutEffect}`);
   /** `check` cannot judge the traces of a protocol, because its properties are in its own file. */
@@ -155,6 +159,29 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
     traces,
     failures,
   };
+}
+
+/** A trace is finite, so `check` cannot see in it that a run never ends. Only the search shows that again. */
+function withEndlessRunsRepeated(
+  result: VerificationResult,
+  { file, draft }: Given,
+  options: VerifyOptions,
+): VerificationResult {
+  const { children, allow, logAccess, liveness, without, despiteLint } = options;
+  const flags = withOptions({
+    draft,
+    children: children?.toString(),
+    allow,
+    'log-access': logAccess,
+    liveness,
+    without,
+    'despite-lint': despiteLint,
+  });
+  const document = file === STRICT_EXAMPLE ? '' : `${quoted(file)} `;
+  const replay = `finality verify ${document}${flags.options}`;
+  const isEndlessTrace = (failure: VerificationResult['failures'][number]): boolean =>
+    failure.timeline?.goesOn === true && failure.replay.startsWith('finality check');
+  return { ...result, failures: result.failures.map((each) => (isEndlessTrace(each) ? { ...each, replay } : each)) };
 }
 
 function progressText({ phase, states, waiting, depth, bytes }: Progress, seconds: number): string {

@@ -31,8 +31,8 @@ export const ISSUES: readonly Issue[] = [
     proposal: paragraphs(
       'In all three places:',
       '```text\nOLD:  won:  release\n      lost: commit\n\nNEW:  won, or lost to ABORT:  release\n      lost to COMMIT:         commit\n      no reply:               HOLD\n```',
-      'Add to Section 14:',
-      '> A child whose CAS does not succeed MUST act on the value that the CDL returns. It MUST NOT infer COMMIT from the failure of its CAS. A child that does not learn the result MUST enter HOLD and read the CDL again.',
+      'Add to Section 14, after "never substitute for a decision":',
+      '> A child whose CAS does not succeed MUST act on the value that the CDL returns. It MUST NOT infer COMMIT from the failure of its CAS. A child that does not learn the result MUST enter HOLD and read the CDL again. The value that a CAS returns counts as a Read in A2, I1 and I2.',
     ),
     checked: 'The repaired model has the new rule.',
     search: LOST_ABORT,
@@ -47,9 +47,9 @@ export const ISSUES: readonly Issue[] = [
     problem:
       'Theorem 1 excludes a posted child beside a *released* one, and says nothing about a child that never prepared. Only the coordinator checks that all have prepared. In this run a faulty coordinator writes COMMIT without any vote, and `book` rejects the act for an ordinary reason. The outcome is the same if `pay` prepares before the write, and then I3 holds too. The command prints the run as a warning about `NoSplit`, our name for the claim.',
     consequence:
-      "The vendor is paid and the invoice is never booked, as in the draft's own example. A1 to A3, I1, I2 and Theorem 1 all hold. So does `Split(C)`, since a child that has rejected cannot post. A reader of Section 16 will leave the coordinator out of the trusted computing base. Nothing in Section 7 keeps a compromised prepared child from the same write.",
+      "The vendor is paid and the invoice is never booked, as in the draft's own example. A1 to A3, I1, I2 and Theorem 1 all hold. Yet the composite is split, since a child that has rejected cannot post. A reader of Section 16 will leave the coordinator out of the trusted computing base. Nothing in Section 7 keeps a compromised prepared child from the same write.",
     proposal: paragraphs(
-      'Either of two changes is enough. We suggest the first, because the log stays a plain register.',
+      'Either of two changes is enough. We suggest the first, because the log need not check any receipt. It must only know who writes, so a child may attempt only ABORT in Section 7, and the SHOULD on authenticating writers in Section 23 becomes a MUST.',
       '*Narrow the claim.* In the first paragraph of Section 16, replace "Safety (no split)" by "Safety (no child posts while another is released)". Add after Theorem 1, and refer to it from Section 23:',
       '> Theorem 1 does not by itself exclude Split(C). That also requires A4, and that COMMIT is written only after every required child is PREPARED. Every party that can write COMMIT is therefore part of the trusted computing base for the prevention claim. The CDL MUST NOT accept COMMIT from a child.',
       '*Or keep the claim*, under A4, and add to Section 7:',
@@ -76,11 +76,11 @@ export const ISSUES: readonly Issue[] = [
       'Replace that sentence by:',
       '> A PSP capture API that voids an authorization on timeout is a prepare-capable SETTLEMENT sink only if it meets the condition on lifetime in Section 11.',
       'Add to Section 11, after `S_i.prepare`:',
-      '> If the provider of a reservation ends it after a lifetime L_i, the sink MUST NOT answer PREPARED unless L_i > TTL_i + T_max + T_retry + 5 * delta. T_max is the longest time that the profile allows from the first failed access until the CDL stays reachable, T_retry is the pause between two attempts in HOLD, and delta bounds one round trip to the CDL or to the provider. The profile MUST state these values, and SHOULD add a margin for clock drift and for downtime of the sink and of its provider. The prevention claim holds only within them. A sink whose reservation has lapsed MUST raise an operator alert and attempt a CAS of ABORT. If the CDL holds COMMIT, it MUST report that it cannot post.',
+      '> If the provider of a reservation ends it after a lifetime L_i, the sink MUST NOT answer PREPARED unless L_i > TTL_i + T_max + T_retry + 5 * delta. L_i is the lifetime that remains at the prepare, and a repeated prepare MUST NOT restart TTL_i. T_max is the longest time that the profile allows from the first failed access until the CDL stays reachable, T_retry is the pause between two attempts in HOLD, and delta bounds one round trip to the CDL or to the provider. The profile MUST state these values, and SHOULD add a margin for clock drift and for downtime of the sink and of its provider. The prevention claim holds only within them. A sink whose reservation has lapsed MUST raise an operator alert and attempt a CAS of ABORT. If the CDL holds COMMIT, it MUST report that it cannot post.',
       'The five round trips are a read and a write before an outage, both again after it, and half a trip each to authorize and to capture. For example, an authorization of seven days with a TTL of one minute covers an outage of more than six days.',
     ),
     checked:
-      'In the repaired model no reservation lapses. A timed model of one child shows that the inequality ensures this wherever the log holds COMMIT. It has one outage, no crash and no drift, and does not cover what a sink does after a lapse. With TTL_i = 1,000 ms, T_max = 500 ms, T_retry = 250 ms and delta = 20 ms, the bound is 1,850 ms.',
+      'The first check assumes that no reservation lapses. The second, on a timed model of one child, shows that the inequality ensures this wherever the log holds COMMIT. It has one outage, no crash and no drift, and does not cover what a sink does after a lapse. With TTL_i = 1,000 ms, T_max = 500 ms, T_retry = 250 ms and delta = 20 ms, the bound is 1,850 ms.',
     search: {
       property: 'T1',
       options: { draft: 'reference+provider_autovoid=at_time', allow: 'none' },
@@ -104,7 +104,7 @@ export const ISSUES: readonly Issue[] = [
     consequence: 'The composite is split while the log is still empty. Both children break a premise of Theorem 1.',
     proposal: paragraphs(
       'Add to Section 11:',
-      '> A commit or abort message is a hint. Before it posts or releases, a child MUST obtain the decision from the CDL, or verify evidence of it that the CDL has signed.',
+      '> A commit or abort message is a hint. Before it posts or releases, a child MUST obtain the decision from the CDL, or verify evidence of it that the CDL has signed. Either counts as a Read in I1 and I2.',
     ),
     checked: 'The repaired model has children that read the log, and the same faulty coordinator.',
     search: {
@@ -125,7 +125,7 @@ export const ISSUES: readonly Issue[] = [
       'The log stays empty for ever, so the theorem is false as stated. Nothing is reserved, and so no money is lost.',
     proposal: paragraphs(
       'Add to the assumptions of Theorem 2:',
-      '> A7 Someone decides: some required child becomes PREPARED, or a coordinator eventually attempts a CAS.',
+      '> A7 Someone decides: some required child becomes PREPARED, or a CAS of a coordinator eventually reaches the CDL.',
       'A deployment can instead run a sweeper, which writes ABORT for every old composite. Section 7 would have to list it among the writers.',
     ),
     checked: 'The repaired model assumes A7.',

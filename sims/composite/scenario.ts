@@ -65,6 +65,8 @@ export type RefusalKind = 'refusals' | 'storeDown' | 'atOnce';
 export type Scenario = z.infer<typeof scenarioSchema> & {
   /** Absent: all kinds. No file has this field: it serves runs that must stay within the faults of a proof. */
   readonly refusalKinds?: readonly RefusalKind[];
+  /** No file has this field either. Only a child that has promised can be stopped, and a fault plan records no other stop. */
+  readonly stopsOnlyPromises?: true;
 };
 
 const NO_FAULTS = Object.fromEntries(FAULT_CLASSES.map((name) => [name, 0])) as Faults;

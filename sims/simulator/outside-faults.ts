@@ -11,6 +11,7 @@ import { observe } from './observations.ts';
 import { stepChild, stepCoordinator, stepHead, stepLeg, stepOperator } from './reactions.ts';
 import { NO_CHILD } from './roster.ts';
 import { NO_CAUSE, type RunState } from './run-state.ts';
+import { PROMISED } from './wiring.ts';
 
 /** Draws whether and when a fault happens next. `place` is its place in `POKES`. */
 export function planOutsideFault(run: RunState, place: number): void {
@@ -57,6 +58,8 @@ function takesEffect(run: RunState, fault: Poke, site: number): boolean {
     case 'stop': {
       const child = choices.pick(site, preparing, 'target');
       if (!isChildUp(run, child)) return false;
+      const hasPromised = (wiring.childFlags(run.children[firstChild + child] as number) & PROMISED) !== 0;
+      if (run.scenario.stopsOnlyPromises && !hasPromised) return false;
       run.wasStopped[composite] = 1;
       observe(run, letters.stopped, composite, child);
       stepChild(run, firstChild + child, wiring.childStop);

@@ -29,11 +29,11 @@ async function checked(target: string | CreateHooks) {
   const parameters = { seed: 1, numRuns: RUNS, endOnFailure: true };
   return typeof target === 'string'
     ? fc.check(
-        fc.asyncProperty(sinkSchedules(), async (each) => void (await runSchedule('sink', target, each))),
+        fc.asyncProperty(sinkSchedules(), (each) => runSchedule('sink', target, each)),
         parameters,
       )
     : fc.check(
-        fc.asyncProperty(hooksSchedules(), async (each) => void (await runSchedule('hooks', target, each))),
+        fc.asyncProperty(hooksSchedules(), (each) => runSchedule('hooks', target, each)),
         parameters,
       );
 }

@@ -63,7 +63,8 @@ async function obey(message: ToModule): Promise<void> {
     case 'call':
       return send({ type: 'response', id: message.id, heard: await responseOf(hooks, message.hook, message.call) });
     case 'create target': {
-      const create: CreateTarget = async (host) => (await exported<CreateTarget>(message.factory, 'default').catch(endAfter))(host);
+      const create: CreateTarget = async (host) =>
+        (await exported<CreateTarget>(message.factory, 'default').catch(endAfter))(host);
       const life = new ObjectLife(create, message.dataDir, new MirroredDisk(message.disk));
       const forward = (rpc: unknown): void => send({ type: 'rpc', message: rpc, exception: life.exception });
       wire = life.connect({ message: forward, trouble: () => {} });

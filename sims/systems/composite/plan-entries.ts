@@ -132,7 +132,7 @@ export function compositeEntryKinds(act: Act, timers: readonly string[], hasRogu
     faults(2, AT_SINK, { child, nth: ordinal(2) }),
     faults(4, ['post refused'], { child, nth: ordinal(2) }),
     faults(3, AT_CHILD, { child, atMs }),
-    faults(2, ['legal stop'], { child: preparingChild, atMs }),
+    faults(3, ['legal stop'], { child: preparingChild, atMs }),
     faults(2, BY_OPERATOR, { child: preparingChild, atMs }),
     faults(1, ['composite handle revoked'], { atMs }),
     faults(2, AT_LOG, { atMs }),

@@ -148,7 +148,8 @@ function scenarioOf(act: Act, settings: readonly CompositeSetting[], { delays, o
     faultWindow: 2 * longest,
     delays: delays.map(inThousandths),
     outages: outages.map(inThousandths),
-    maximumEvents: 1_000_000,
+    maximumEvents: 20_000,
+    stopsOnlyPromises: true,
   };
 }
 

@@ -47,6 +47,10 @@ describe('compare --allow', () => {
     expect(compare('reference reference+M-25 --allow none').code).toBe(0);
   });
 
+  test('keeps the third child that the fault needs', () => {
+    expect(compare('reference reference+contained=existential --allow stop').out).toMatch(/^COVER .*BROKEN$/m);
+  });
+
   test('sees a dropped assumption', () => {
     expect(compare('reference reference+A7=off --allow none').out).toMatch(/^T2 .*BROKEN$/m);
   });
@@ -68,4 +72,10 @@ test("a chart has the provider's timer only if the draft starts it", () => {
   expect(run('draft show reference --chart child').out).toContain('TIMER.reservation');
   expect(run('draft show reference --chart child').out).not.toContain('TIMER.provider');
   expect(run('draft show published --chart child').out).toContain('TIMER.provider / DROPPED');
+});
+
+test('the replay of a run that never ends fails again', () => {
+  const { out } = run('verify --draft reference+A6_scope=global --liveness --children 1 --runs 0 --json');
+  const { replay } = JSON.parse(out).failures[0];
+  expect(run(replay.replace('finality ', '')).code).toBe(1);
 });

@@ -26,12 +26,12 @@ test('a crash hits its party, and lasts as long as the plan says', () => {
 
 test('faults from outside come at their moments, in whatever order they are written', () => {
   const plan: CompositePlan = [
-    { fault: 'legal stop', child: 'notify', atMs: 777 },
-    { fault: 'legal stop', child: 'book', atMs: 31 },
+    { fault: 'legal stop', child: 'notify', atMs: 77 },
+    { fault: 'legal stop', child: 'book', atMs: 51 },
   ];
   expect(observed(plan, 'stopped')).toMatchObject([
-    { child: 'book', at: 31 },
-    { child: 'notify', at: 777 },
+    { child: 'book', at: 51 },
+    { child: 'notify', at: 77 },
   ]);
   expect(String(purchase.run([{ fault: 'cancel', atMs: 37 }]))).toContain(' 37 ms  delegator CANCELS');
 });
@@ -61,9 +61,11 @@ test('the run names the entries that never applied', () => {
     { ...CRASH, party: 'pay', afterStep: 99 },
     { ...CRASH, party: 'coordinator-2' },
     { fault: 'legal stop', child: 'pay-4', atMs: 10 },
+    { fault: 'legal stop', child: 'pay', atMs: 10 },
+    { with: 'children', count: 2 },
     { fault: 'rogue writes COMMIT', atMs: 10 },
   ];
-  const run = invoice.run([CRASH, ...idle]);
+  const run = invoice.run([CRASH, { with: 'children', count: 3 }, ...idle]);
   expect(run.unapplied).toEqual(idle);
   expect(String(run)).toContain(`Never applied: ${JSON.stringify(idle[1])}`);
 });
@@ -103,4 +105,24 @@ test('the README shows the counterexample that its property gets', () => {
   expect(shown).toContain('Counterexample');
   for (const part of shown.split('\n…\n'))
     expect(`${fc.defaultReportMessage(result)}${result.errorInstance}`).toContain(part);
+});
+
+test('a second crash of a party has its own line', () => {
+  expect(String(invoice.run([CRASH, { ...CRASH, afterStep: 2 }])).match(/CRASHES/g)).toHaveLength(2);
+});
+
+test('a property that the run does not decide is no pass', () => {
+  const run = compositeModel(INVOICE, { draft: 'reference+A7=off' }).run([
+    ...['pay', 'book', 'notify'].map((child) => ({ fault: 'prepare refused', child, nth: 1 }) as const),
+    { fault: 'log request lost', party: 'coordinator', nth: 1 },
+    { ...CRASH, afterStep: 5 },
+    { with: 'no restart of the coordinator' },
+  ]);
+  expect(() => run.assertHolds('T2')).toThrow('T2 could not be judged');
+});
+
+test('retries that outlast the limit of events fail no claim that is not owed', () => {
+  const document = JSON.parse(readFileSync(INVOICE, 'utf8').replace('"ttl_ms": 30000', '"ttl_ms": 604800000'));
+  const run = compositeModel(document).run([{ fault: 'log gone', party: 'pay', nth: 2 }]);
+  expect([run.quiet, run.violation(), run.undecided()]).toEqual([false, undefined, undefined]);
 });

@@ -9,9 +9,9 @@ import { fullRows } from '../../level.ts';
 import { sizeOf } from '../../search.ts';
 
 const ofSink = (target: string) =>
-  fc.asyncProperty(sinkSchedules(), async (schedule) => void (await runSchedule('sink', target, schedule)));
+  fc.asyncProperty(sinkSchedules(), (schedule) => runSchedule('sink', target, schedule));
 const ofHooks = (createHooks: CreateHooks) =>
-  fc.asyncProperty(hooksSchedules(), async (schedule) => void (await runSchedule('hooks', createHooks, schedule)));
+  fc.asyncProperty(hooksSchedules(), (schedule) => runSchedule('hooks', createHooks, schedule));
 
 /** The map stands for a database, which outlives a restart. */
 function cards({ marksRelease }: { marksRelease: boolean }, books = new Map<string, string>()): CreateHooks {
@@ -71,8 +71,9 @@ const ONE_COMMIT = { scenario: { decisions: ['COMMIT'] }, steps: [IDLE, LOST] } 
 
 test('a pass says which faults applied, and the books can be checked afterwards', async () => {
   const books = new Map<string, string>();
-  const run = await runSchedule('hooks', cards({ marksRelease: true }, books), ONE_COMMIT);
-  expect(run).toMatchObject({ applied: [LOST], unapplied: [IDLE] });
+  const afterwards = vi.fn();
+  await runSchedule('hooks', cards({ marksRelease: true }, books), ONE_COMMIT, { afterwards });
+  expect(afterwards.mock.lastCall?.[0]).toMatchObject({ applied: [LOST], unapplied: [IDLE] });
   /** The first key has shown whether the hooks call a provider. */
   expect([...books.values()]).toEqual(['posted', 'posted']);
 });
@@ -82,6 +83,9 @@ test('`afterwards` gets the folder of the run, and its error is the failure', as
   const afterwards = vi.fn().mockRejectedValue(new Error('the sums differ'));
   await expect(runSchedule('hooks', createHooks, ONE_COMMIT, { afterwards })).rejects.toThrow('the sums differ');
   expect(afterwards.mock.lastCall?.[0].dataDir).toBe(createHooks.mock.lastCall?.[0].dataDir);
+  await expect(runSchedule('hooks', createHooks, ONE_COMMIT, { afterwards: () => false })).rejects.toThrow(
+    'returned false',
+  );
 });
 
 test('what could not be judged is no pass', async () => {

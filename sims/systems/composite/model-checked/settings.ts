@@ -3,8 +3,8 @@
  * is small, so all of them together cost less than one search in which everything may happen.
  */
 import type { Draft } from '../../../../model/composite/draft.ts';
-import { allowedText } from './allowances.ts';
-import type { CompositeBounds } from './bounds.ts';
+import { allowedNames, allowedText } from './allowances.ts';
+import { CALM, type CompositeBounds } from './bounds.ts';
 
 export interface Setting {
   readonly name: string;
@@ -48,7 +48,11 @@ export const SETTINGS: readonly Setting[] = [
 /** The settings in which these drafts are compared: the user's own, or else each one that can affect them. */
 export function settingsFor(drafts: readonly Draft[], allowed: CompositeBounds | undefined): readonly Setting[] {
   if (allowed === undefined) return SETTINGS.filter(({ when }) => when === undefined || drafts.some(when));
-  /** A second composite is no fault, so `--allow` does not rule it out. */
-  const beside = settingsFor(drafts, undefined).filter(({ bounds }) => bounds.composites === 2);
+  /** A second composite, a third child and an access in three steps are no faults, so `--allow` does not rule them out. */
+  const hasOtherShape = ({ bounds, children }: Setting): boolean =>
+    (bounds.composites ?? bounds.logAccess ?? children) !== undefined;
+  const isAllowed = ({ bounds }: Setting): boolean =>
+    allowedNames({ ...CALM, ...bounds }).every((name) => allowedNames(allowed).includes(name));
+  const beside = settingsFor(drafts, undefined).filter(hasOtherShape).filter(isAllowed);
   return [{ name: `--allow ${allowedText(allowed)}`, bounds: allowed }, ...beside];
 }
