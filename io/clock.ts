@@ -8,6 +8,9 @@ import { clearTimeout, setImmediate, setTimeout } from './timers.ts';
 /** Real ms, with their fractions. */
 export const preciseTime = (): number => performance.now();
 
+/** Like `preciseTime`, for code that waits with the global timers. A test runner fakes both together. */
+export const timeOfGlobalTimers = (): number => globalThis.performance.now();
+
 /** Measures how late this process came to run, at worst, until `end` is called; in ms. */
 export function watchLateness(): { end(): number } {
   const delays = monitorEventLoopDelay({ resolution: 20 });

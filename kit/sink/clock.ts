@@ -1,4 +1,4 @@
-import { machineTime, preciseTime } from '../../io/clock.ts';
+import { machineTime, timeOfGlobalTimers } from '../../io/clock.ts';
 import type { SinkClock } from './options.ts';
 
 /** A timer of Node.js does not notice that the clock is set, so a long wait is made of short ones. */
@@ -8,8 +8,8 @@ const LONGEST_WAIT_MS = 5_000;
 export const MACHINE_CLOCK: SinkClock = {
   now: machineTime,
   at(time, fire) {
-    const atLatest = preciseTime() + time - machineTime();
-    const left = () => Math.min(time - machineTime(), atLatest - preciseTime());
+    const atLatest = timeOfGlobalTimers() + time - machineTime();
+    const left = () => Math.min(time - machineTime(), atLatest - timeOfGlobalTimers());
     const wait = () => setTimeout(look, Math.max(0, Math.min(left(), LONGEST_WAIT_MS)));
     const look = () => {
       if (left() <= 0) fire();

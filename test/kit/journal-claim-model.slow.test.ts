@@ -1,9 +1,9 @@
 import { verify } from 'composite-finality';
 import { expect, test } from 'vitest';
-import { fullRows } from '../level.ts';
+import { searchRows } from '../search.ts';
 import { type Bug, claimSystem } from './journal-claim-model.ts';
 
-test.each([{ journals: 1, crashes: 3 }, { journals: 2, crashes: 2 }, ...fullRows([{ journals: 2, crashes: 3 }])])(
+test.each([{ journals: 1, crashes: 3 }, { journals: 2, crashes: 2 }, ...searchRows([{ journals: 2, crashes: 3 }])])(
   'the claim holds for $journals journals and $crashes crashes or lost responses',
   async (size) => {
     const { exitCode, text } = await verify(claimSystem(size));
