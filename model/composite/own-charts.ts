@@ -41,10 +41,10 @@ export function changedChart<Values>(
   rules: Values,
 ) {
   const changedBy = ({ redraw }: Redraws): unknown => change({ ...given, redraw }, rules);
-  const edit: Edit = (copy) => changedBy(new Redraws(given.machine, String(change), copy));
+  const edit: Edit = (copy) => changedBy(new Redraws(given.machine, copy));
   try {
-    const redraws = new Redraws(given.machine, String(change));
-    const returned = machineIn(changedBy(redraws), name);
+    const redraws = new Redraws(given.machine);
+    const returned = redraws.unwrapped(machineIn(changedBy(redraws), name));
     const machine = checkedChart(returned, given.machine);
     const events = given.alphabet.map(({ type }) => type);
     const notes = [...redraws.notesFor(returned), ...missedDeletions(edit, given.machine, events)];

@@ -8,56 +8,94 @@ import { partsOf } from './written-parts.ts';
 
 type Change = Redrawing<Record<never, never>>;
 
-/** A call that is a statement, so that nothing can use its result. Other calls may be alternatives, of which one is returned. */
-const AS_STATEMENT = /(?:[;{})]|\belse)\s*(?:\w+\.)?redraw\(/;
-const COMMENTS = /\/\/.*|\/\*[\s\S]*?\*\//g;
+interface Call {
+  readonly change: Change;
+  readonly machine: AnyStateMachine;
+  readonly place: string;
+  /** The author's code has read its chart, as it does to build another machine from it. */
+  isRead: boolean;
+}
+
+/** The machine of a call as the author gets it. What its own methods read does not count. */
+const notingReads = (call: Call): AnyStateMachine =>
+  new Proxy(call.machine, {
+    get(machine, member): unknown {
+      call.isRead ||= member === 'config';
+      const value: unknown = Reflect.get(machine, member);
+      return typeof value === 'function' ? value.bind(machine) : value;
+    },
+  });
+
+/** Two functions are the same only if they are one, since equal source may stand for different values. */
+function isSame(a: unknown, b: unknown): boolean {
+  if (isObject(a) && isObject(b)) return Object.keys({ ...a, ...b }).every((name) => isSame(a[name], b[name]));
+  if (!Array.isArray(a) || !Array.isArray(b)) return a === b;
+  return a.length === b.length && a.every((item, index) => isSame(item, b[index]));
+}
 
 export class Redraws {
   private readonly given: AnyStateMachine;
   private readonly copy: typeof copyOf;
-  /** Each call begins with the result of the one before. */
-  private readonly isChained: boolean;
-  private readonly calls: { readonly machine: AnyStateMachine; readonly place: string }[] = [];
-  private readonly notes: string[] = [];
+  /** By what they have returned. */
+  private readonly calls = new Map<AnyStateMachine, Call>();
+  private readonly notes = new Set<string>();
 
-  /** `source`: the code of the author's function. */
-  constructor(given: AnyStateMachine, source: string, copy = copyOf) {
+  constructor(given: AnyStateMachine, copy = copyOf) {
     this.given = given;
     this.copy = copy;
-    this.isChained = AS_STATEMENT.test(source.replace(COMMENTS, ''));
   }
 
   readonly redraw = (...changes: readonly Change[]): AnyStateMachine => {
     if (changes.length === 0 || changes.some((change) => typeof change !== 'function'))
       throw new TypeError('redraw() takes a function that edits the chart');
     const place = placeOfCall(this.redraw);
-    const base = (this.isChained ? this.calls.at(-1)?.machine : undefined) ?? this.given;
-    const all: Change = (states, chart) => {
-      for (const change of changes) this.edit(() => change(states, chart), chart, place);
+    const change: Change = (states, chart) => {
+      for (const each of changes) this.edit(() => each(states, chart), chart, place);
     };
-    const machine = redraw(base, all, this.copy);
-    this.calls.push({ machine, place });
-    return machine;
+    const call: Call = { change, machine: redraw(this.given, change, this.copy), place, isRead: false };
+    const result = notingReads(call);
+    this.calls.set(result, call);
+    return result;
   };
 
   /** Every machine that was made. */
   get machines(): readonly AnyStateMachine[] {
-    return this.calls.map(({ machine }) => machine);
+    return [...this.calls.values()].map(({ machine }) => machine);
   }
 
-  /** The warnings, given the machine that the function has returned. Throws `NameRefused`. */
-  notesFor({ config }: AnyStateMachine): readonly string[] {
-    const { calls, notes, isChained, given } = this;
-    const unused = calls.filter(({ machine }) => machine.config !== config);
-    const isBuiltByHand = unused.length === calls.length && config !== given.config;
-    const last = calls.at(-1);
-    if (isChained && !isBuiltByHand && last !== undefined && unused.includes(last))
-      throw refusal(`the result of redraw()${last.place} is not used, so its change would be lost`, 'return it');
-    if (isBuiltByHand && !isChained) return notes;
-    const outcome = isChained ? 'any later redraw() goes on from it' : 'its change has no effect';
-    const noteOf = ({ place }: (typeof calls)[number]): string =>
-      `the result of redraw()${place} is not returned, and ${outcome}: make all changes in one redraw()`;
-    return [...notes, ...unused.map(noteOf)];
+  /** The same machine, without the proxy that notes reads. */
+  unwrapped(machine: AnyStateMachine): AnyStateMachine {
+    return this.calls.get(machine)?.machine ?? machine;
+  }
+
+  /**
+   * The warnings, given the machine that the function has returned. A result that is not used may be an alternative, or a change that
+   * was meant to apply too. Nothing tells which, so this throws `NameRefused` unless both readings give the same chart.
+   */
+  notesFor(returned: AnyStateMachine): readonly string[] {
+    const others = [...this.calls.values()].filter(({ machine }) => machine.config !== returned.config);
+    const unused = others.find(({ isRead }) => !isRead);
+    if (unused !== undefined && !this.hasAllChanges(returned))
+      throw refusal(
+        `the result of redraw()${unused.place} is not used, so its change would be lost`,
+        'make all changes in one redraw(), and return it; of two alternatives, call only the one that is meant',
+      );
+    const noteOf = ({ place, isRead }: Call): string => {
+      const outcome = isRead ? 'only what is copied from it has an effect' : 'its change has no effect';
+      return `the result of redraw()${place} is not returned, and ${outcome}: make all changes in one redraw()`;
+    };
+    return [...this.notes, ...others.map(noteOf)];
+  }
+
+  private hasAllChanges(returned: AnyStateMachine): boolean {
+    const normalChartOf = (machine: AnyStateMachine): unknown => redraw(machine, () => {}).config;
+    try {
+      const withAll = [...this.calls.values()].reduce((machine, { change }) => redraw(machine, change), this.given);
+      return isSame(normalChartOf(withAll), normalChartOf(returned));
+    } catch {
+      /** One change needs what another one has removed. */
+      return false;
+    }
   }
 
   private edit(change: () => unknown, chart: object, place: string): void {
@@ -71,7 +109,7 @@ export class Redraws {
     const text = `the function of redraw()${place} returns a new object, which has no effect`;
     const isUnchanged = JSON.stringify(chart) === textBefore && [...parts].every((part) => partsBefore.has(part));
     if (isUnchanged) throw refusal(text, 'edit the states that it is given');
-    this.notes.push(text);
+    this.notes.add(text);
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import { isObject } from '../input.ts';
 import { isInStep } from './ambient.ts';
-import { codeIn, partsOf } from './written-parts.ts';
+import { isMachine, partsOf } from './written-parts.ts';
 
 interface Remark {
   readonly text: string;
@@ -17,11 +17,19 @@ type AnyFunction = (...given: never[]) => unknown;
 /** A file may import another copy of this package than the command, so the symbol is a registered one. */
 const REMARK = Symbol.for('composite-finality/remark');
 
-/** ` in line 12`: where the running call of this function stands. */
-export function placeOfCall(called: AnyFunction): string {
+const POSITION = /:(\d+):\d+\)?$/;
+
+/** The line of each caller of this running function, the nearest first. A built-in function has none. */
+function linesOfCallers(called: AnyFunction): readonly (string | undefined)[] {
   const trace: { stack?: string } = {};
   Error.captureStackTrace(trace, called);
-  const line = /:(\d+):\d+\)?$/m.exec(trace.stack ?? '')?.[1];
+  const [, ...frames] = (trace.stack ?? '').split('\n');
+  return frames.map((frame) => POSITION.exec(frame)?.[1]);
+}
+
+/** ` in line 12`: where the running call of this function stands. */
+export function placeOfCall(called: AnyFunction): string {
+  const line = linesOfCallers(called).find((each) => each !== undefined);
   return line === undefined ? '' : ` in line ${line}`;
 }
 
@@ -45,26 +53,43 @@ function checking<Make extends AnyFunction>(name: string, make: Make, isHarmless
     const surplus = surplusOf(given, make.length);
     if (surplus.length === 0) return make(...given);
     const takes = `takes ${make.length} argument${make.length === 1 ? '' : 's'}, and is given ${given.length}`;
-    if (!surplus.every(isHarmless)) throw new TypeError(`${name}() ${takes}, so the rest would have no effect`);
+    /** As `Array.from(tags, some)` adds one. In `some('ready', 2)` the author means something by the number. */
+    const isIndex = given.length === 2 && typeof given[1] === 'number' && linesOfCallers(checked)[0] === undefined;
+    if (!isIndex && !surplus.every(isHarmless))
+      throw new TypeError(`${name}() ${takes}, so the rest would have no effect`);
     const fields = surplus.flatMap((each) => Object.keys(Object(each)));
     return withRemark(make(...given), `${name}()${placeOfCall(checked)} ${takes}, so the rest has no effect`, fields);
   };
   return checked as Make;
 }
 
-/** The same function, which refuses any further argument. */
+/** The same function, which refuses any further argument that the author has written. */
 export const withoutSurplus = <Make extends AnyFunction>(name: string, make: Make): Make =>
   checking(name, make, () => false);
 
 /** For a function that makes an action. */
 export const checkedAction = <Make extends AnyFunction>(name: string, make: Make): Make => checking(name, make, isData);
 
-/** `refusal`: some code reads data that never arrives, so another model than the author's would be judged. */
+const OWN_FIELD = /\b(?:context|input)\??\.[\w$]+/g;
+
+/** The names that a function may read of an event. One that takes the event may do so in any way, and any other one as a member. */
+function namesReadBy(part: unknown): readonly string[] {
+  const code = typeof part === 'function' ? String(part).replace(OWN_FIELD, '') : '';
+  return code.match(/\bevent\b/.test(code) ? /[\w$]+/g : /(?<=\.)[\w$]+/g) ?? [];
+}
+
+/** Only machines get events. Those of a protocol are plain charts. */
+function namesReadIn(parts: ReadonlySet<unknown>): readonly string[] {
+  const machines = [...parts].filter(isMachine);
+  return [...(machines.length > 0 ? partsOf(machines) : parts)].flatMap(namesReadBy);
+}
+
+/** `refusal`: a machine reads data that never arrives, so another model than the author's would be judged. */
 export function remarksIn(written: unknown): { readonly warnings: readonly string[]; readonly refusal?: string } {
   const parts = partsOf(written);
   const remarks = [...parts].flatMap((part): Remark | [] => Object(part)[REMARK] ?? []);
   const warnings = [...new Set(remarks.map(({ text }) => text))];
-  const words = new Set(remarks.length === 0 ? [] : codeIn(parts).split(/[^\w$]+/));
+  const words = new Set(remarks.length === 0 ? [] : namesReadIn(parts));
   for (const { text, fields } of remarks) {
     const read = fields.find((field) => words.has(field));
     if (read !== undefined) return { warnings, refusal: `${text}, although a machine reads "${read}"` };

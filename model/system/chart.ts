@@ -88,6 +88,8 @@ export class Chart {
   readonly handlers = new Map<string, AnyStateNode>();
   readonly sends: readonly Sends[];
   readonly raises: readonly string[];
+  /** Those of them that come by a timer, and so begin a step. */
+  readonly delayedRaises: readonly string[];
   /** The source of the actions that decide at run time what they do. */
   readonly computed: readonly string[];
   readonly paths: readonly string[];
@@ -114,6 +116,7 @@ export class Chart {
     this.sends = this.actions.flatMap(({ sends }) => sends ?? []);
     const raised = this.actions.filter(({ type }) => type === 'xstate.raise').map(({ event }) => event);
     this.raises = raised.flatMap((event) => nameOf(event) ?? []).filter((type) => !type.startsWith('xstate.'));
+    this.delayedRaises = this.actions.flatMap(({ event, delay }) => (delay === undefined ? [] : (nameOf(event) ?? [])));
     this.computed = [...this.actions.map(({ collect }) => collect), ...raised].flatMap((each) =>
       typeof each === 'function' ? [String(each)] : [],
     );

@@ -30,10 +30,10 @@ export function furtherFaultsOf(definition: SystemDefinition): readonly FurtherF
   ];
 }
 
-/** The system in which the event of this handler may come at any time. `RESTART` comes after a crash. */
+/** The system in which the event of this handler may come at any time, and any number of times. `RESTART` comes after a crash. */
 export function withEventOf(definition: SystemDefinition, { role, event }: IdleHandler): SystemDefinition {
   const { roles, faults = {} } = definition;
-  if (event === RESTART) return { ...definition, faults: { ...faults, crash: { ...faults.crash, [role]: 1 } } };
+  if (event === RESTART) return { ...definition, faults: { ...faults, crash: { ...faults.crash, [role]: Infinity } } };
   const others = (roles[role]?.faults ?? []).filter((each) => Object(each).type !== event);
   const widened = { ...roles[role], faults: [...others, { type: event }] };
   return { ...definition, roles: { ...roles, [role]: widened } } as SystemDefinition;

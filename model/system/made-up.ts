@@ -1,8 +1,4 @@
 /** Values that no run has to reach, made from those that some run has. They show whether a property can be false at all. */
-import type { AnyMachineSnapshot } from 'xstate';
-import type { PartyEvent } from './model.ts';
-import { type Observer, VIOLATED } from './observer.ts';
-import { PlayedMachine } from './played-machine.ts';
 
 export class MadeUp {
   /** A whole number below this one. */
@@ -10,11 +6,15 @@ export class MadeUp {
   private readonly texts: readonly unknown[];
   private readonly numbers: readonly number[];
 
-  /** `literals`: what a field might hold, although it never does. */
-  constructor(pick: MadeUp['pick'], literals: readonly unknown[]) {
+  /** `literals`: what a field might hold, although it never does. `hasHugeNumbers`: also numbers beyond any limit that a property may name. */
+  constructor(pick: MadeUp['pick'], literals: readonly unknown[], hasHugeNumbers: boolean) {
     this.pick = pick;
     this.texts = ['', ...literals.filter((each) => typeof each === 'string')];
-    this.numbers = [0, 1e15, -1e15, ...literals.filter((each) => typeof each === 'number')];
+    this.numbers = [
+      0,
+      ...(hasHugeNumbers ? [1e15, -1e15] : []),
+      ...literals.filter((each) => typeof each === 'number'),
+    ];
   }
 
   oneOf<Item>(items: readonly Item[]): Item {
@@ -50,36 +50,4 @@ export class MadeUp {
     const added = Array.from({ length: this.oneOf([0, 0, 1, 4]) }, () => [this.anything(), entries[0]?.[1]] as const);
     return [...added, ...entries].map(([key, each]) => [key, this.like(each)]);
   }
-}
-
-const WALKS = { count: 300, events: 12 };
-
-/** Whether an observer is violated by the events that it has seen in some other order, or with other data. */
-export function canBeViolated({ id, chart }: Observer, seen: readonly PartyEvent[], madeUp: MadeUp): boolean {
-  const played = new PlayedMachine(chart.machine, id, undefined, false);
-  const types = [...new Set([...seen.map(({ type }) => type), ...chart.handlers.keys()])];
-  const byType = types.map((type) => [{ type }, ...seen.filter((event) => event.type === type)]);
-  const after = (snapshot: AnyMachineSnapshot, changesData: boolean): AnyMachineSnapshot => {
-    const [bare, ...examples] = madeUp.oneOf(byType) ?? [];
-    const event = (examples.length === 0 ? bare : madeUp.oneOf(examples)) as PartyEvent;
-    try {
-      if (!changesData) return played.take(snapshot, event).snapshot;
-      const changed = { ...Object(madeUp.like(event)), type: event.type };
-      return played.take({ ...snapshot, context: madeUp.like(snapshot.context) }, changed).snapshot;
-    } catch {
-      /** What is made up need not be well formed. */
-      return snapshot;
-    }
-  };
-  const first = played.begin().snapshot;
-  for (let walk = 0; walk < WALKS.count; walk++) {
-    let snapshot = first;
-    for (let step = 0; step < WALKS.events; step++) {
-      /** Changed data does not go on into the next step, in which it would grow again. */
-      if (after(snapshot, true).tags.has(VIOLATED)) return true;
-      snapshot = after(snapshot, false);
-      if (snapshot.tags.has(VIOLATED)) return true;
-    }
-  }
-  return false;
 }

@@ -16,8 +16,30 @@ export interface ObservedStep {
   readonly sends: readonly { readonly to: string; readonly event: PartyEvent }[];
 }
 
-/** The events of a step that an observer with this chart handles, in their order. Throws `SystemRefused`. */
-export function eventsOfStep(step: ObservedStep, observer: Chart): readonly PartyEvent[] {
+type Sends = ObservedStep['sends'];
+type Batches = readonly ReadonlySet<PartyEvent>[];
+
+const roleOf = (id: string): string => id.replace(/ \d+$/, '');
+
+/** Each list has the copies that one action sends to one role. Those share their event. */
+function copiesIn(sends: Sends): readonly Sends[] {
+  const lists: Sends[number][][] = [];
+  for (const send of sends) {
+    const last = lists.at(-1);
+    const isCopy = last?.every(
+      ({ to, event }) => event === send.event && to !== send.to && roleOf(to) === roleOf(send.to),
+    );
+    if (isCopy) last?.push(send);
+    else lists.push([send]);
+  }
+  return lists;
+}
+
+/**
+ * The events of a step that an observer with this chart handles, as one event, if there are any. The copies of a message to a role form
+ * a Set, so that it stays the same event when symmetric parties change places. Throws `SystemRefused`.
+ */
+export function bundleOf(step: ObservedStep, observer: Chart): PartyEvent | undefined {
   const { party, role, event, before, after } = step;
   const ofMessage = (verb: string, message: PartyEvent, to: string): readonly PartyEvent[] => {
     const type = `${verb}.${message.type}`;
@@ -29,13 +51,15 @@ export function eventsOfStep(step: ObservedStep, observer: Chart): readonly Part
   const ofParty = (kind: string, fields: object = {}): readonly PartyEvent[] =>
     observer.hears(`${kind}.${role}`) ? [{ type: `${kind}.${role}`, party, ...fields }] : [];
   const showsContext = observer.hears(`context.${role}`) && dataText(before.context) !== dataText(after.context);
-  const cause = [...(step.restarts ? ofParty('restart') : []), ...(event ? ofMessage('got', event, party) : [])];
+  const cause = [step.restarts ? ofParty('restart') : [], event ? ofMessage('got', event, party) : []];
   const changes = [
-    ...(before.name === after.name ? [] : ofParty('step', { before: before.name, after: after.name })),
-    ...(showsContext ? ofParty('context', { before: { ...before.context }, after: { ...after.context } }) : []),
+    before.name === after.name ? [] : ofParty('step', { before: before.name, after: after.name }),
+    showsContext ? ofParty('context', { before: { ...before.context }, after: { ...after.context } }) : [],
   ];
-  const sent = step.sends.flatMap(({ to, event: message }) => ofMessage('sent', message, to));
-  return step.crashes ? [...cause, ...sent, ...ofParty('crash'), ...changes] : [...cause, ...changes, ...sent];
+  const sent = copiesIn(step.sends).map((copies) => copies.flatMap((copy) => ofMessage('sent', copy.event, copy.to)));
+  const all = step.crashes ? [...cause, ...sent, ofParty('crash'), ...changes] : [...cause, ...changes, ...sent];
+  const shows: Batches = all.filter((batch) => batch.length > 0).map((batch) => new Set(batch));
+  return shows.length === 0 ? undefined : { type: 'a step', shows };
 }
 
 /** The types of the events that the steps of a role may cause, going by the charts of all roles. Some may be wildcards. */
@@ -50,21 +74,7 @@ export function eventTypesOf(role: string, charts: ReadonlyMap<string, Chart>): 
   ];
 }
 
-type Batches = readonly ReadonlySet<PartyEvent>[];
-
-/**
- * The events of a step as one event. The copies of a message to several parties form a Set, so that it stays the same event when
- * symmetric parties change places.
- */
-export function bundled(events: readonly PartyEvent[]): PartyEvent {
-  const batches: PartyEvent[][] = [];
-  for (const event of events) {
-    const last = batches.at(-1);
-    if (last?.every(({ type, to }) => type === event.type && to !== event.to)) last.push(event);
-    else batches.push([event]);
-  }
-  return { type: 'a step', shows: batches.map((batch) => new Set(batch)) satisfies Batches };
-}
+const numberOfReceiver = ({ to }: PartyEvent): number => Number(String(to).split(' ').at(-1));
 
 export const unbundled = ({ shows }: PartyEvent): readonly PartyEvent[] =>
-  (shows as Batches).flatMap((batch) => [...batch].sort((a, b) => (String(a.to) < String(b.to) ? -1 : 1)));
+  (shows as Batches).flatMap((batch) => [...batch].sort((a, b) => numberOfReceiver(a) - numberOfReceiver(b)));

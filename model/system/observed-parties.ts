@@ -1,17 +1,38 @@
 /** Puts observers into a model. Each is one more party, which the others call at the end of a step that it has a handler for. */
+import { isHandledBy } from '../machine/dead-handlers.ts';
 import { nearestText } from '../nearest-name.ts';
-import { Chart } from './chart.ts';
+import { Chart, RESTART, transitionsOf } from './chart.ts';
 import type { SystemDefinition } from './definition.ts';
 import { type Behaviour, type Party, type PartyOutput, type Reaction, type StateView, SystemRefused } from './model.ts';
-import { bundled, eventsOfStep, eventTypesOf, type ObservedStep } from './observed-events.ts';
+import { bundleOf, eventTypesOf, type ObservedStep } from './observed-events.ts';
 import { Observer } from './observer.ts';
 
 export const chartsOf = ({ roles }: SystemDefinition): ReadonlyMap<string, Chart> =>
   new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
 
 /** Throws `SystemRefused`. */
-export const observersOf = ({ observers = {} }: SystemDefinition, keepsOrder: boolean): readonly Observer[] =>
-  Object.entries(observers).map(([name, machine]) => new Observer(name, machine, keepsOrder));
+export const observersOf = ({ observers = {}, roles }: SystemDefinition, keepsOrder: boolean): readonly Observer[] =>
+  Object.entries(observers).map(([name, machine]) => new Observer(name, machine, roles, keepsOrder));
+
+/** Why no step reports `got.TYPE`, although some role has a handler for it. */
+function whyNeverGot(type: string, { roles }: SystemDefinition, charts: readonly Chart[]): string | undefined {
+  const transitions = charts.flatMap(({ nodes }) => nodes.flatMap(transitionsOf));
+  const handling = transitions.filter(({ eventType }) => isHandledBy(eventType, type) || isHandledBy(type, eventType));
+  if (handling.every(({ target, actions }) => target === undefined && actions.length === 0))
+    return `every handler ignores ${type}, so watch "sent.${type}"`;
+  const listed = Object.values(roles).flatMap(({ spontaneous = [], faults = [] }) => [...spontaneous, ...faults]);
+  const arriving = [
+    ...listed.map((each) => ('type' in each ? each.type : each.event.type)),
+    ...charts.flatMap(({ sends, delayedRaises }) => [...sends.map(({ message }) => message), ...delayedRaises]),
+  ];
+  if (arriving.includes(type)) return undefined;
+  if (type === RESTART) return 'write "restart.ROLE"';
+  const isRaised = charts.some(({ raises }) => raises.includes(type));
+  const mayBeSent = charts.some(({ computed }) => computed.length > 0);
+  return isRaised && !mayBeSent
+    ? `${type} is only raised inside a step, so watch the state or context that it changes`
+    : undefined;
+}
 
 export function refuseUnknownEvents(observer: Observer, definition: SystemDefinition): void {
   const { id, chart } = observer;
@@ -19,11 +40,19 @@ export function refuseUnknownEvents(observer: Observer, definition: SystemDefini
   const coming = [...[...charts.keys()].flatMap((role) => eventTypesOf(role, charts)), ...chart.raises];
   const known = observer.handlersFor(coming);
   const mayBeRaised = (handler: string): boolean => chart.computed.some((source) => source.includes(handler));
-  const unknown = [...chart.handlers.keys()].find((handler) => !known.includes(handler) && !mayBeRaised(handler));
-  if (unknown === undefined) return;
-  const meant = coming.find((type) => type.endsWith(`.${unknown}`));
-  const advice = meant === undefined ? nearestText(unknown, coming) : `write "${meant}"`;
-  throw new SystemRefused(`${id} handles "${unknown}", which no step causes: ${advice}`);
+  const problemOf = (handler: string): string | undefined => {
+    if (known.includes(handler))
+      return handler.startsWith('got.')
+        ? whyNeverGot(handler.slice('got.'.length), definition, [...charts.values()])
+        : undefined;
+    if (mayBeRaised(handler)) return undefined;
+    const meant = coming.find((type) => type.endsWith(`.${handler}`));
+    return meant === undefined ? nearestText(handler, coming) : `write "${meant}"`;
+  };
+  for (const handler of chart.handlers.keys()) {
+    const problem = problemOf(handler);
+    if (problem !== undefined) throw new SystemRefused(`${id} handles "${handler}", which no step causes: ${problem}`);
+  }
 }
 
 type Occasion = Pick<ObservedStep, 'event' | 'restarts' | 'crashes'>;
@@ -44,8 +73,8 @@ function observed({ id, role, behaviour }: Party, observers: readonly Observer[]
       sends: reaction.outputs.filter((output) => output.type === 'send'),
     };
     const calls = observers.flatMap(({ id: to, chart }): readonly PartyOutput[] => {
-      const events = eventsOfStep(step, chart);
-      return events.length === 0 ? [] : [{ type: 'send', to, event: bundled(events), isCall: true }];
+      const event = bundleOf(step, chart);
+      return event === undefined ? [] : [{ type: 'send', to, event, isCall: true }];
     });
     const torn = reaction.torn?.map((each) => told(state, each, { ...occasion, crashes: true }));
     return { ...reaction, outputs: [...reaction.outputs, ...calls], ...(torn && { torn }) };

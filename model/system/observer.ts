@@ -5,6 +5,7 @@ import { nearestText } from '../nearest-name.ts';
 import { Chart, pathOf, transitionsOf } from './chart.ts';
 import { ContextFields } from './context-fields.ts';
 import { sealed } from './data.ts';
+import type { SystemDefinition } from './definition.ts';
 import { MachineBehaviour } from './machine-behaviour.ts';
 import type { State } from './machine-state.ts';
 import {
@@ -34,24 +35,27 @@ function defectOf(chart: Chart): string | undefined {
   return chart.defect();
 }
 
-/** As a behaviour it takes all events of a step at once, as `bundled` makes them. */
+/** As a behaviour it takes all events of a step at once, as `bundleOf` makes them. */
 export class Observer implements Behaviour<State> {
   /** Also its role. No role of the author has a space in its name. */
   readonly id: string;
   readonly chart: Chart;
   readonly seen: Sightings;
+  /** The roles that it watches. */
+  readonly roles: SystemDefinition['roles'];
   private readonly name: string;
   private readonly keepsOrder: boolean;
   private readonly machine: MachineBehaviour;
 
   /** Throws `SystemRefused`. */
-  constructor(name: string, machine: AnyStateMachine, keepsOrder: boolean) {
+  constructor(name: string, machine: AnyStateMachine, roles: Observer['roles'], keepsOrder: boolean) {
     const id = `observer ${name}`;
     const chart = new Chart(machine);
     const defect = defectOf(chart);
     if (defect !== undefined) throw new SystemRefused(`${id}: ${defect}`);
     this.id = id;
     this.name = name;
+    this.roles = roles;
     this.chart = chart;
     this.keepsOrder = keepsOrder;
     this.seen = new Sightings(id, chart.nodes, new ContextFields(id, chart, [], false));

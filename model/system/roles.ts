@@ -77,7 +77,8 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
     const defect = chart.defect() ?? (isMutant ? undefined : strayName(role, definition, charts, book, unreachable));
     if (defect !== undefined) throw new SystemRefused(`${role}: ${defect}`);
     const seen = new Sightings(role, chart.nodes, new ContextFields(role, chart, definition.optional ?? [], isMutant));
-    const fault = (name: string, times?: number): number => faults.push({ name, ...(times && { times }) }) - 1;
+    const fault = (name: string, times = Infinity): number =>
+      faults.push({ name, ...(times < Infinity && { times }) }) - 1;
     const listed = [...(definition.spontaneous ?? []), ...(definition.faults ?? [])].map(
       (each) => happeningOf(each).name,
     );

@@ -16,13 +16,16 @@ export function anyOf<Asked>(
   remarks?: Set<string>,
 ): (asked: Asked) => boolean {
   return (first: Asked, ...rest: readonly Asked[]) => {
-    if (rest.length === 0) return holds(first);
+    /** A number names no state or tag. It is the index that `Array.from` adds. */
+    if (rest.every((each) => typeof each === 'number')) return holds(first);
     const all = [first, ...(surplusOf([first, ...rest], 1) as Asked[])];
     if (all.length > 1)
       remarks?.add(`${name}(${JSON.stringify(all).slice(1, -1)}) is read as "any of these": write one call for each`);
     return all.map((each) => holds(each)).includes(true);
   };
 }
+
+export const stateNameOf = (value: unknown): string => placeOfKey(JSON.stringify([value])) || 'running';
 
 /** A tag or state that the machine lacks would make a condition false or true for ever, so it is refused. */
 export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: MachineParty): StateView {
@@ -32,7 +35,7 @@ export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: Machin
   const { paths } = chart;
   const answers = new Map<unknown, boolean>();
   return {
-    name: placeOfKey(JSON.stringify([snapshot.value])).replace(/^$/, 'running'),
+    name: stateNameOf(snapshot.value),
     value: snapshot.value,
     context: snapshot.context,
     hasFailed: snapshot.status === 'error',

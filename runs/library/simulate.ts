@@ -1,5 +1,6 @@
 /** A campaign: many seeded runs of one document or protocol, judged by every property. */
 
+import { someTrySucceeds } from '../../io/bounded-tries.ts';
 import { SystemRefused } from '../../model/system/model.ts';
 import type { CampaignResult } from '../../properties/results/result.ts';
 import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
@@ -191,7 +192,8 @@ export async function runCampaign(
   const hasManyStates =
     tables !== undefined && result.runs >= MIN_RUNS_FOR_VACUITY && tables.rows.length > tables.parties.length;
   if (hasManyStates && found.length === 0)
-    for (const warning of vacuityWarnings(tables).values()) notice(`warning: after these runs ${warning}`);
+    for (const warning of vacuityWarnings(tables, someTrySucceeds).values())
+      notice(`warning: after these runs ${warning}`);
   if (interrupted) notice(`interrupted: what is printed covers ${result.runs} of ${result.requested} runs`);
   const report = { kind: 'campaign', result, interrupted } as const;
   const failures = found.map(({ failure }) => failure);

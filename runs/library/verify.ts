@@ -1,5 +1,6 @@
 /** Every schedule of a composite, a delegated task, a saga or a protocol up to a bound, judged by every property. */
 
+import { someTrySucceeds } from '../../io/bounded-tries.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { quoted, verificationText, withOptions } from '../../reports/index.ts';
@@ -251,7 +252,7 @@ function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): 
     test,
     model,
     unchecked,
-    slices: verifyingOpenDraft(draft, act, bounds, { ...settings, oneKindAtATime }),
+    slices: verifyingOpenDraft(draft, act, bounds, { ...settings, oneKindAtATime, madeUpTries: someTrySucceeds }),
   };
 }
 
@@ -306,7 +307,7 @@ function openSearch(
       crossCheckRuns,
       deadlock: deadlock ? 'fails' : 'warns',
       namesIdleHandlers: true,
-      triesMadeUpStates: true,
+      madeUpTries: someTrySucceeds,
     }),
   };
 }

@@ -4,14 +4,15 @@
  */
 import { literalsIn } from '../../model/machine/written-parts.ts';
 import { dataText } from '../../model/system/data.ts';
-import { canBeViolated, MadeUp } from '../../model/system/made-up.ts';
+import { MadeUp } from '../../model/system/made-up.ts';
+import { walkerOf } from '../../model/system/made-up-events.ts';
 import type { Claim, PartyView } from '../../model/system/model.ts';
 import { unbundled } from '../../model/system/observed-events.ts';
 import type { Observer } from '../../model/system/observer.ts';
 import { SeededChoices } from '../run/choices.ts';
 import { CRASH, type Tables } from './tables.ts';
 
-const TRIES = 2_000;
+const TRIES = { ofProperty: 2_000, ofObserver: 300 };
 /** What a condition may read of a party beside its fields. */
 const [STATE, IS_UP] = ['the state', '`isUp`'];
 
@@ -27,48 +28,81 @@ function remembered<Value>(answers: Map<string, unknown>, question: string, answ
   return answers.get(question) as Value;
 }
 
+/** Whether one of so many tries succeeds. The caller gives it, since it takes a clock to stop an author's endless loop. */
+export type Tries<Given = number> = (count: number, succeeds: (given: Given) => boolean) => boolean;
+
+/** Huge numbers come last, since a loop up to one of them never ends. */
+const withMadeUp =
+  (tries: Tries, literals: readonly unknown[]): Tries<MadeUp> =>
+  (count, succeeds) =>
+    tries(count, (index) => {
+      const choices = new SeededChoices(`made-up state ${index}`);
+      const pick = (options: number): number => (options < 2 ? 0 : choices.pick(0, options));
+      return succeeds(new MadeUp(pick, literals, index >= count / 2));
+    });
+
 class Trial {
-  canBeFalse = false;
-  readsChange = false;
-  /** As `"charges" of bank`. */
-  readonly read = new Set<string>();
+  readonly canBeFalse: boolean;
+  /** Of each party, what the condition has read. */
+  private readonly reads: readonly Set<string>[];
   private readonly tables: Tables;
-  private readonly madeUp: MadeUp;
   private readonly known = new Map<string, unknown>();
 
-  constructor(tables: Tables, madeUp: MadeUp, { holds }: Claim) {
+  constructor(tables: Tables, { holds }: Claim, tryMadeUp: Tries<MadeUp>) {
     this.tables = tables;
-    this.madeUp = madeUp;
-    for (let tries = 0; tries < TRIES && !(this.canBeFalse && this.readsChange); tries++) {
+    this.reads = tables.actors.map(() => new Set());
+    const isFalseIn = (madeUp: MadeUp): boolean => {
       try {
-        if (holds(this.world()) === false) this.canBeFalse = true;
+        return holds(this.world(madeUp)) === false;
       } catch {
         /** A made-up state need not be well formed. */
+        return false;
       }
-    }
+    };
+    this.canBeFalse = tryMadeUp(TRIES.ofProperty, isFalseIn);
+    if (!this.canBeFalse || this.readsChange) return;
+    /** It may read more in the states that were not tried yet. */
+    tryMadeUp(TRIES.ofProperty, (madeUp) => {
+      isFalseIn(madeUp);
+      return false;
+    });
+  }
+
+  get readsChange(): boolean {
+    return this.reads.some((read, party) =>
+      [...read].some((what) => remembered(this.known, `${party} ${what}`, () => this.changes(party, what))),
+    );
+  }
+
+  /** As `"charges" of bank`. */
+  get read(): ReadonlySet<string> {
+    const textOf = (party: number, what: string): string =>
+      `${what === STATE || what === IS_UP ? what : `"${what}"`} of ${this.tables.parties[party]?.role}`;
+    return new Set(this.reads.flatMap((read, party) => [...read].map((what) => textOf(party, what))));
   }
 
   /** In some worlds the parties of a role are alike, or a condition on all of them would hardly ever be met. */
-  private world(): Record<string, PartyView[]> {
+  private world(madeUp: MadeUp): Record<string, PartyView[]> {
     const world: Record<string, PartyView[]> = {};
-    const areAlike = this.madeUp.pick(4) === 0;
-    const oneIn = this.madeUp.oneOf([2, 4, 16]);
+    const areAlike = madeUp.pick(4) === 0;
+    const oneIn = madeUp.oneOf([2, 4, 16]);
     for (const [party, { id, role }] of this.tables.actors.entries()) {
       const peers = world[role] ?? [];
       const [first] = peers;
-      const view = areAlike && first ? Object.create(first, { id: { value: id } }) : this.partyLike(party, oneIn);
+      const view =
+        areAlike && first ? Object.create(first, { id: { value: id } }) : this.partyLike(party, oneIn, madeUp);
       world[role] = [...peers, view];
     }
     return world;
   }
 
   /** One answer in `oneIn` is changed. The same question always gets the same answer. */
-  private partyLike(party: number, oneIn: number): PartyView {
-    const { tables, madeUp } = this;
+  private partyLike(party: number, oneIn: number, madeUp: MadeUp): PartyView {
+    const { tables } = this;
     const view = tables.view(party, 2 * madeUp.pick(tables.states[party]?.all.length ?? 1));
     const answers = new Map<string, unknown>();
     const answer = <Value>(what: string, question: string, real: Value, other: (real: Value) => unknown): Value => {
-      this.noteRead(party, what);
+      this.reads[party]?.add(what);
       return remembered(answers, `${what} ${question}`, () => (madeUp.pick(oneIn) === 0 ? other(real) : real) as Value);
     };
     const flipped = (real: boolean): boolean => !real;
@@ -96,12 +130,6 @@ class Trial {
     return remembered(this.known, `${party}`, () => [...(behaviour?.coverage?.().states.keys() ?? [])]);
   }
 
-  private noteRead(party: number, what: string): void {
-    if (this.readsChange) return;
-    this.read.add(`${what === STATE || what === IS_UP ? what : `"${what}"`} of ${this.tables.parties[party]?.role}`);
-    this.readsChange = remembered(this.known, `${party} ${what}`, () => this.changes(party, what));
-  }
-
   private changes(party: number, what: string): boolean {
     const { tables } = this;
     if (what === IS_UP && tables.rows.some((row) => row.party === party && row.event === CRASH)) return true;
@@ -114,16 +142,28 @@ class Trial {
   }
 }
 
-function warningOf(tables: Tables, claim: Claim, literals: readonly unknown[]): string | undefined {
-  const choices = new SeededChoices('made-up states');
-  const madeUp = new MadeUp((count) => (count < 2 ? 0 : choices.pick(0, count)), literals);
+/** Whether parties have acted on an event that has never begun a step. A computed action has raised it then, and no observer sees that. */
+function isOnlyRaised({ actors, events }: Tables, type: string): boolean {
+  const transitions = actors.flatMap(({ behaviour }) => [...(behaviour.coverage?.().transitions ?? [])]);
+  const isActedOn = transitions.some(([name, isTaken]) => isTaken && `${name} `.includes(` on ${type} `));
+  return isActedOn && !events.all.some((event) => event.type === type);
+}
+
+function canBeViolated(tables: Tables, party: number, tryMadeUp: Tries<MadeUp>): boolean {
+  const observer = tables.parties[party]?.behaviour as Observer;
+  const seen = tables.eventsTo(party).flatMap(unbundled);
+  const unseen = [...observer.chart.handlers.keys()].filter((handler) => !seen.some(({ type }) => type === handler));
+  const mayCome = (handler: string): boolean =>
+    !(handler.startsWith('got.') && isOnlyRaised(tables, handler.slice('got.'.length)));
+  return tryMadeUp(TRIES.ofObserver, walkerOf(observer, seen, unseen.filter(mayCome)));
+}
+
+function warningOf(tables: Tables, claim: Claim, tryMadeUp: Tries<MadeUp>): string | undefined {
   if (claim.observer !== undefined) {
-    const party = tables.party(claim.observer);
-    const seen = tables.eventsTo(party).flatMap(unbundled);
-    if (canBeViolated(tables.parties[party]?.behaviour as Observer, seen, madeUp)) return undefined;
-    return `the ${claim.observer} is not violated even by made-up events, so its pass may say nothing: check the guards on its way to "violated"`;
+    if (canBeViolated(tables, tables.party(claim.observer), tryMadeUp)) return undefined;
+    return `the ${claim.observer} is not violated even by made-up events, so its pass may say nothing: check the events and guards on its way to "violated"`;
   }
-  const { canBeFalse, readsChange, read } = new Trial(tables, madeUp, claim);
+  const { canBeFalse, readsChange, read } = new Trial(tables, claim, tryMadeUp);
   if (!canBeFalse)
     return `the property ${claim.id} is true even in made-up states, so its pass may say nothing: look for a missing \`return\`, or a misspelt field or value`;
   if (readsChange) return undefined;
@@ -131,13 +171,13 @@ function warningOf(tables: Tables, claim: Claim, literals: readonly unknown[]): 
 }
 
 /** By property. */
-export function vacuityWarnings(tables: Tables): ReadonlyMap<string, string> {
+export function vacuityWarnings(tables: Tables, tries: Tries): ReadonlyMap<string, string> {
   const { claims, literals } = tables.model;
   const written = literals?.() ?? literalsIn(claims.map(({ holds }) => Object(holds).conditions));
   const known = [...tables.actors.map(({ id }) => id), ...written];
   const warnings = new Map<string, string>();
   for (const claim of claims) {
-    const warning = claim.kind === 'always' ? warningOf(tables, claim, known) : undefined;
+    const warning = claim.kind === 'always' ? warningOf(tables, claim, withMadeUp(tries, known)) : undefined;
     if (warning !== undefined) warnings.set(claim.id, warning);
   }
   return warnings;

@@ -24,7 +24,7 @@ import { type Limits, Search } from './search.ts';
 import { Space } from './space.ts';
 import { OpenSystem } from './system.ts';
 import { unreachedIn } from './unreached.ts';
-import { vacuityWarnings } from './vacuity.ts';
+import { type Tries, vacuityWarnings } from './vacuity.ts';
 import { Walk } from './walk.ts';
 
 export interface OpenVerificationOptions extends Limits {
@@ -41,8 +41,8 @@ export interface OpenVerificationOptions extends Limits {
   readonly deadlock?: 'warns' | 'fails';
   /** Whether a search that finds no violation reports the handlers that it has never triggered. */
   readonly namesIdleHandlers?: boolean;
-  /** Whether it then also asks if each `always` could have failed. */
-  readonly triesMadeUpStates?: boolean;
+  /** With this it then also asks if each `always` could have failed. */
+  readonly madeUpTries?: Tries | undefined;
 }
 
 const AMPLE_STATES = 1_000_000;
@@ -189,7 +189,8 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
   const beyondWithin = runsBeyondWithin(search);
   /** These come first, since a made-up state may make a condition ask for what no run does. */
   const ofModel = model.warnings?.() ?? [];
-  const vacuous = options.triesMadeUpStates === true && isWhole ? vacuityWarnings(system.compiled.tables) : undefined;
+  const vacuous =
+    options.madeUpTries && isWhole ? vacuityWarnings(system.compiled.tables, options.madeUpTries) : undefined;
   const warnings = [
     ...ofModel,
     ...(vacuous?.values() ?? []),
@@ -255,12 +256,13 @@ function* withSpareHandlers(
   const model = system.compiled.model.withEventsOf?.(spare);
   if (model === undefined) return first;
   try {
-    const plain = { ...options, namesIdleHandlers: false, triesMadeUpStates: false, crossCheckRuns: 0, ample: 0 };
+    const plain = { ...options, namesIdleHandlers: false, madeUpTries: undefined, crossCheckRuns: 0, ample: 0 };
     const second = yield* verifyingOpen(
       new OpenSystem({ ...system.sent, name: `${system.name} widened`, model }),
       plain,
     );
-    if (!allHold(second)) return { ...first, interrupted: second.interrupted };
+    const isHarmless = allHold(second) && second.result.beyondWithin === undefined;
+    if (!isHarmless) return { ...first, interrupted: second.interrupted };
   } catch (error) {
     /** As when a handler reads data of its event, which nothing gives. */
     if (error instanceof SystemRefused) return first;

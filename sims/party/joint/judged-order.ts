@@ -9,7 +9,7 @@ import {
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
-import { bundled, eventsOfStep, type ObservedStep } from '../../../model/system/observed-events.ts';
+import { bundleOf, type ObservedStep } from '../../../model/system/observed-events.ts';
 import { type Observer, PENDING, VIOLATED } from '../../../model/system/observer.ts';
 import { notingReads } from '../../../model/system/when-reads.ts';
 import { comparedText } from '../json-form.ts';
@@ -47,8 +47,9 @@ function keep(recent: ShownStep[], step: ShownStep): void {
 }
 
 export class JudgedOrder {
-  /** These three are by the id of a claim. */
+  /** These four are by the id of a claim. */
   readonly violations = new Map<string, Violation>();
+  readonly violationsAtEnd = new Map<string, Violation>();
   readonly unjudged = new Map<string, string>();
   readonly exercised = new Set<string>();
   /** The `when` of some event has read another party, so more than messages orders the steps. */
@@ -75,7 +76,11 @@ export class JudgedOrder {
       if (entries[place + 1]?.kind !== 'start') this.look(invariants);
       if (place % REMEMBERED_STEPS === 0) for (const observer of this.watches.keys()) observer.forgetStates();
     }
-    for (const { id } of invariants) this.exercised.add(id);
+    const atEnd: Violation = { steps: this.recent, isBeyondBounds: this.isBeyondBounds };
+    for (const { id, holds } of invariants) {
+      this.exercised.add(id);
+      if (this.violations.has(id) && this.answerOf(holds) === false) this.violationsAtEnd.set(id, atEnd);
+    }
     for (const [observer, watch] of this.watches) for (const claim of observer.claims) this.conclude(claim, watch);
     return this;
   }
@@ -100,9 +105,9 @@ export class JudgedOrder {
     const before = watch.state;
     if (before.snapshot.tags.has(VIOLATED)) return;
     try {
-      const events = eventsOfStep(step, observer.chart);
-      if (events.length === 0) return;
-      const after = observer.react(before, bundled(events))?.state;
+      const bundle = bundleOf(step, observer.chart);
+      if (bundle === undefined) return;
+      const after = observer.react(before, bundle)?.state;
       watch.state = after ?? before;
       watch.hasSeenEvent = true;
       watch.hasBeenPending ||= before.snapshot.tags.has(PENDING);

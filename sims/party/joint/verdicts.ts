@@ -97,9 +97,13 @@ function doubtAbout(claim: Claim, isBeyondBounds: boolean, { timing, novelty }: 
 
 function outcomeOf(claim: Claim, circumstances: Circumstances): Outcome {
   const { id, kind, observer } = claim;
-  const { orders, lacks, mayGoOn } = circumstances;
+  const { orders, lacks, mayGoOn, timing } = circumstances;
   if (kind !== 'always' && observer === undefined)
     return { verdict: 'left out', why: 'logs show only `always` properties and observers' };
+  /** All orders of a finished run end in the same states, so no timing can rule those out. */
+  const atEnd = orders.flatMap((order) => order.violationsAtEnd.get(id) ?? []).find((each) => !each.isBeyondBounds);
+  if (atEnd !== undefined && timing !== undefined && mayGoOn === undefined)
+    return { verdict: 'violated', saw: `${id} is violated in the states in which the logs end`, steps: atEnd.steps };
   const violations = orders.flatMap((order) => order.violations.get(id) ?? []);
   const violation = violations.find(({ isBeyondBounds }) => !isBeyondBounds) ?? violations[0];
   if (violation !== undefined && kind === 'leadsTo' && mayGoOn !== undefined)

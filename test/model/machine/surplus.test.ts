@@ -28,13 +28,49 @@ test('the index and the list that `map` adds are no surplus', () => {
   expect(remarksIn([['a', 'b'].map(authoring.send), ['a'].map(authoring.some)])).toEqual({ warnings: [] });
 });
 
+test('the index that `Array.from` adds gets a warning, and a number that the author has written is refused', () => {
+  const { warnings } = remarksIn(Array.from(new Set(['a', 'b']), authoring.some));
+  expect(warnings).toEqual([expect.stringMatching(/^some\(\) in line \d+ takes 1 argument/)]);
+  expect(() => (authoring.some as Untyped)('a', 2)).toThrow('takes 1 argument');
+});
+
+test('a name in an input, a context or a property is no read of an event', () => {
+  type Data = Record<'input' | 'context' | 'event', { id: number; size: number }>;
+  const refusalWith = (guard: (data: Data) => boolean) => {
+    const context = ({ input }: Data) => ({ id: input.id });
+    const machine = createMachine({ context, entry: tell('ASK', { id: 2 }), on: { ASK: { guard } } } as never);
+    return remarksIn({ machine, input: (id: string) => ({ id }), holds: (party: { id: string }) => party.id }).refusal;
+  };
+  expect(refusalWith(({ context, event }) => context.id < event.size)).toBeUndefined();
+  expect(refusalWith(({ event: { id } }) => id > 1)).toContain('reads "id"');
+});
+
 const GIVEN = { role: 'child', machine: createMachine({ initial: 'a', states: { a: {} } }), alphabet: [] };
 const changed = (change: Parameters<typeof changedChart>[1]) => changedChart('child', change, GIVEN, {});
 const tagging = (tag: string) => (_states: unknown, chart: { tags: string[] }) => void chart.tags.push(tag);
 
-test('of two alternative redraws only the returned one counts, and two functions in one redraw both do', () => {
-  const { role, notes } = changed(({ redraw }) => [redraw(tagging('x')), redraw(tagging('y'))][1]);
+type Given = Parameters<Parameters<typeof changed>[0]>[0];
+
+test('an alternative that the returned redraw overwrites gets a warning, and so does one that a machine is built from', () => {
+  const retagging = (tag: string) => (_states: unknown, chart: object) => Object.assign(chart, { tags: [tag] });
+  const { role, notes } = changed(({ redraw }) => [redraw(retagging('x')), redraw(retagging('y'))][1]);
   expect([role.machine.root.tags, notes]).toEqual([['y'], [expect.stringContaining('its change has no effect')]]);
+  const built = changed(({ redraw }) => createMachine({ ...redraw(tagging('x')).config } as never));
+  expect([built.role.machine.root.tags, built.notes]).toEqual([['x'], [expect.stringContaining('what is copied')]]);
+  expect(changed(({ redraw }) => redraw(tagging('x')).provide({})).notes).toEqual([]);
+});
+
+test.each<[string, (given: Given) => unknown]>([
+  ['in a callback', ({ redraw }) => ['x'].map((tag) => redraw(tagging(tag)))],
+  ['behind a condition', ({ redraw, role }) => role === 'child' && redraw(tagging('x'))],
+  ['under another name', ({ redraw: edit }) => edit(tagging('x')).provide({})],
+])('a redraw that is dropped %s is refused at its line', (_where, drop) => {
+  const refusal = /redraw\(\) in line \d+ is not used/;
+  expect(() => changed((given) => drop(given) && given.redraw(tagging('y')))).toThrow(refusal);
+  expect(() => changed((given) => drop(given) && createMachine({ ...GIVEN.machine.config } as never))).toThrow(refusal);
+});
+
+test('two functions in one redraw both count', () => {
   expect(changed(({ redraw }) => (redraw as Untyped)(tagging('x'), tagging('y'))).role.machine.root.tags).toEqual([
     'x',
     'y',

@@ -1,7 +1,9 @@
 /** What observers see, that they change no run, and what is refused. */
+
 import { expect, test } from 'vitest';
-import { and, assign, createMachine, or } from 'xstate';
+import { and, assign, createMachine, enqueueActions, or, raise } from 'xstate';
 import { always, traceOfRun, verify } from '../../../index.ts';
+import { someTrySucceeds } from '../../../io/bounded-tries.ts';
 import { changesOf } from '../../../reports/policy/test-changes.ts';
 import { formOfDefinition } from '../../../runs/fingerprints/system-form.ts';
 import { send, simulated, systemOf, verdictsOf, verified } from './fixture.ts';
@@ -83,8 +85,8 @@ test('an observer that sees nothing is not exercised, unless it only forbids eve
 test('an observer that no events can violate gets a warning', () => {
   const warningsIf = (isTooLarge: (size: number) => boolean) => {
     const guard = ({ event }: { event: { size: number } }): boolean => isTooLarge(event.size);
-    return verified(systemWith(watching({ 'sent.JOB': { guard, target: 'bad' } })), { triesMadeUpStates: true }).result
-      .warnings;
+    return verified(systemWith(watching({ 'sent.JOB': { guard, target: 'bad' } })), { madeUpTries: someTrySucceeds })
+      .result.warnings;
   };
   expect(warningsIf((size) => Object(size).length > 5)).toEqual([
     expect.stringContaining('observer watch is not violated'),
@@ -102,6 +104,60 @@ test.each([
   ['demands nothing', watching({}, { bad: {} })],
 ])('an observer is refused with: %s', (text, watch) => {
   expect(() => systemOf(systemWith(watch))).toThrow(text);
+});
+
+function storeWatchedBy(on: object, alarm: unknown = raise({ type: 'ALARM' })): object {
+  const open = {
+    initial: 'idle',
+    states: { idle: { on: { GO: { target: 'done', actions: alarm } } }, done: {}, lost: {} },
+  };
+  const store = createMachine({
+    context: { rings: false },
+    initial: 'open',
+    on: { ALARM: { actions: assign({ rings: true }) }, RESTART: '.open', PING: {} },
+    states: { open },
+  } as never);
+  const user = createMachine({ entry: [send('store', 'GO'), send('store', 'PING')] });
+  return systemWith(watching(on), { roles: { user: { machine: user }, store: { machine: store, count: 2 } } });
+}
+const warningsOf = (system: object) => verified(system, { madeUpTries: someTrySucceeds }).result.warnings;
+const NEVER_VIOLATED = [expect.stringContaining('observer watch is not violated')];
+const ifField = (field: string, value: string, target = 'bad') => ({
+  guard: ({ event }: { event: Record<string, unknown> }): boolean => event[field] === value,
+  target,
+});
+
+test.each([
+  ['step.store', 'after', 'done', NEVER_VIOLATED],
+  ['step.store', 'party', 'store', NEVER_VIOLATED],
+  ['sent.GO', 'to', 'store', NEVER_VIOLATED],
+  ['step.store', 'after', 'open.lost', undefined],
+  ['sent.GO', 'from', 'store 2', undefined],
+])('a made-up %s has only real names: %s is compared with "%s"', (type, field, value, warnings) => {
+  expect(warningsOf(storeWatchedBy({ [type]: ifField(field, value) }))).toEqual(warnings);
+});
+
+test('an event that no party can be seen to get is refused, or gets a warning if its action is computed', () => {
+  const ban = { 'got.ALARM': 'bad' };
+  expect(() => systemOf(storeWatchedBy(ban))).toThrow('only raised');
+  expect(() => systemOf(storeWatchedBy({ 'got.PING': 'bad' }))).toThrow('every handler ignores');
+  expect(() => systemOf(storeWatchedBy({ 'got.RESTART': 'bad' }))).toThrow('restart.ROLE');
+  expect(verdictsOf(storeWatchedBy(ban, raise({ type: 'ALARM' }, { delay: 5 })))).toEqual({ watch: 'violated' });
+  const computed = enqueueActions(({ enqueue }) => enqueue.raise({ type: 'ALARM' }));
+  expect(warningsOf(storeWatchedBy(ban, computed))).toEqual(NEVER_VIOLATED);
+});
+
+test.each([
+  ['main', [send('main', 'PUT'), send('copy', 'PUT')]],
+  ['main', [send(() => ['main', 'copy'], 'PUT')]],
+  ['copy 2', [send('copy 2', 'PUT'), send('copy 1', 'PUT'), send('main', 'PUT')]],
+])('the message to %s is seen first if it is sent first', (first, entry) => {
+  const machine = createMachine({ on: { PUT: {} } });
+  const stores = { user: { machine: createMachine({ entry }) }, main: { machine }, copy: { machine, count: 2 } };
+  const expecting = (id: string) =>
+    watching({ 'sent.PUT': [ifField('to', id, 'good'), { target: 'bad' }] }, { good: {} });
+  const observers = { right: expecting(first), wrong: expecting('copy 1') };
+  expect(verdictsOf({ roles: stores, properties: {}, observers })).toEqual({ right: 'held', wrong: 'violated' });
 });
 
 test('a name that a property has is refused, and so are observers in a draft', async () => {

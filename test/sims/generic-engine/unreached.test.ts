@@ -1,10 +1,10 @@
 /** Handlers of a system that no schedule triggers. */
 import { expect, test } from 'vitest';
-import { createMachine, enqueueActions } from 'xstate';
+import { assign, createMachine, enqueueActions } from 'xstate';
 import { verify } from '../../../index.ts';
 import { always, sometimes } from '../../../model/authoring.ts';
 import type { World } from '../../../model/system/model.ts';
-import { isIn, send } from './fixture.ts';
+import { isIn, send, verified } from './fixture.ts';
 
 const properties = { done: sometimes(isIn('receiver', 'done')) };
 const NEVER_BROKEN = { properties: { whole: always((world: World) => !isIn('receiver', 'broken')(world)) } };
@@ -47,6 +47,17 @@ test('a handler that nothing sends is refused, or is inconclusive if a computed 
 test.each(['RESTART', 'EXPIRE'])('a handler of %s that would break no property only gets a warning', async (event) => {
   const { exitCode, result } = await verifiedWith({ [event]: 'broken' }, {}, [enqueueActions(() => {})]);
   expect([exitCode, result.warnings]).toEqual([0, [expect.stringContaining(`handles "${event}", which never comes`)]]);
+});
+
+test('a handler of RESTART is not harmless if its harm takes several crashes, or lies where `within` cuts', () => {
+  const counting = assign({ count: ({ context }) => Math.min(context.count + 1, 3) });
+  const machine = createMachine({ context: { count: 0 }, on: { RESTART: { actions: counting } } } as never);
+  const isOneLow = ({ node = [] }: World): boolean => node.some(({ context }) => context.count !== 3);
+  const system = { roles: { node: { machine, count: 2, durable: true } }, properties: { low: always(isOneLow) } };
+  for (const each of [system, { ...system, within: isOneLow }])
+    expect(verified(each, { namesIdleHandlers: true }).result.unchecked).toEqual([
+      expect.stringContaining('never crashes'),
+    ]);
 });
 
 test('any other handler gets a warning, which names the fault that reaches it', async () => {

@@ -12,6 +12,7 @@ import type { ExploredProperty } from '../../../../properties/results/result.ts'
 import type { Act } from '../../../composite/act.ts';
 import { beyondWithinWarning } from '../../../generic-engine/beyond-within.ts';
 import { OPEN_SCENARIOS } from '../../../generic-engine/scenario.ts';
+import type { Tries } from '../../../generic-engine/vacuity.ts';
 import { sampledFailure } from '../../../model-checker/sampled-failure.ts';
 import { counting, type Slices } from '../../../model-checker/slices.ts';
 import { NO_CLOSURE } from '../../../model-checker/verification.ts';
@@ -31,6 +32,7 @@ import { OpenCompositeSystem, scenariosFor } from './system.ts';
 export interface OpenOptions extends VerificationOptions {
   /** One search for each kind of fault, since the open engine has more states for the same schedules. */
   readonly oneKindAtATime: boolean;
+  readonly madeUpTries?: Tries;
 }
 
 /** A run of the open engine costs as much as several of the tuned one. */
@@ -100,7 +102,7 @@ export function* verifyingOpenDraft(
     const verified = yield* searching(draft, search, {
       ...options,
       ample: AMPLE_STATES,
-      triesMadeUpStates: search.mode === 'search',
+      madeUpTries: search.mode === 'search' ? options.madeUpTries : undefined,
       ...(interrupted && { mostStates: 0 }),
     });
     done.set(search, verified);

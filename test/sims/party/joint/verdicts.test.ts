@@ -77,6 +77,15 @@ test('a violation only warns where the model may rule out its order, or beyond i
   }
 });
 
+test('under any timing, complete logs fail if a property is false at their end', async () => {
+  const exitCodeIf = async (holds: (world: World) => boolean): Promise<number> => {
+    const system = { ...UNOBSERVED, network: { timely: true }, properties: { holds: always(holds) } };
+    return (await checked(system, { left, right }, true)).exitCode;
+  };
+  expect(await exitCodeIf((world) => world.left?.[0]?.context.round === 0)).toBe(1);
+  expect(await exitCodeIf((world) => world.right?.[0]?.matches('waiting') === true)).toBe(0);
+});
+
 test('logs that are cut anywhere raise no alarm', () => {
   const system = twoPhase(2);
   const runOf = runsOf(system);
