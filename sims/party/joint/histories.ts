@@ -37,6 +37,7 @@ export interface History {
 /** An estimate of what entries take, and the limit for all of them. */
 const BYTES = { entry: 400, message: 300, character: 4, most: 512 * 2 ** 20 };
 const TOO_LONG = 'the logs are too long to be judged together to their end';
+const MOST_SHARED_EVENTS = 1_000;
 const NO_SENDS: Entry['sends'] = [];
 
 export class Histories {
@@ -45,6 +46,7 @@ export class Histories {
   /** The parties that have started more than once. Nothing tells which of those a message is from. */
   readonly repeated = new Set<string>();
   private readonly states = new Map<string, StateView>();
+  private readonly events = new Map<string, PartyEvent>();
   private bytes = 0;
 
   /** Undefined if nothing is kept of this party. */
@@ -65,7 +67,8 @@ export class Histories {
   add(history: History, { file, line }: Place, stimulus: Stimulus, expected: Expected): void {
     if (this.bytes > BYTES.most && stimulus.kind !== 'start') history.cut ??= TOO_LONG;
     if (history.cut !== undefined || expected.waits) return;
-    const event = stimulus.kind === 'timer' ? stimulus.timer.event : 'event' in stimulus ? stimulus.event : undefined;
+    const given = stimulus.kind === 'timer' ? stimulus.timer.event : 'event' in stimulus ? stimulus.event : undefined;
+    const event = given && this.shared(given);
     const push = (kind: Entry['kind'], view: StateView, sends: Entry['sends']): void => {
       const key = `${history.seat.role} ${dataText(view.value)}`;
       const state = this.states.get(key) ?? view;
@@ -77,5 +80,14 @@ export class Histories {
     if (expected.whileDown !== undefined) push('crash', expected.whileDown, NO_SENDS);
     push(stimulus.kind, expected.state, expected.sends.length === 0 ? NO_SENDS : expected.sends);
     history.hasEnded = expected.hasEnded;
+  }
+
+  /** An event takes more memory than the rest of its entry, so entries share the equal ones. */
+  private shared(event: PartyEvent): PartyEvent {
+    if (this.events.size >= MOST_SHARED_EVENTS) this.events.clear();
+    const text = dataText(event, true);
+    const known = this.events.get(text) ?? event;
+    this.events.set(text, known);
+    return known;
   }
 }
