@@ -41,9 +41,9 @@ export function changedChart<Values>(
   rules: Values,
 ) {
   const changedBy = ({ redraw }: Redraws): unknown => change({ ...given, redraw }, rules);
-  const edit: Edit = (copy) => changedBy(new Redraws(given.machine, copy));
+  const edit: Edit = (copy) => changedBy(new Redraws(given.machine, String(change), copy));
   try {
-    const redraws = new Redraws(given.machine);
+    const redraws = new Redraws(given.machine, String(change));
     const returned = redraws.unwrapped(machineIn(changedBy(redraws), name));
     const machine = checkedChart(returned, given.machine);
     const events = given.alphabet.map(({ type }) => type);

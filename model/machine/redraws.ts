@@ -33,14 +33,22 @@ function isSame(a: unknown, b: unknown): boolean {
   return a.length === b.length && a.every((item, index) => isSame(item, b[index]));
 }
 
+/** A call that is a statement cannot be one of two alternatives, so it is meant to apply. One that this misses is refused. */
+const AS_STATEMENT = /(?:[;{})]|\belse)\s*(?:\w+\.)?redraw\(/;
+const COMMENTS = /\/\/.*|\/\*[\s\S]*?\*\//g;
+
 export class Redraws {
   private readonly given: AnyStateMachine;
   private readonly copy: typeof copyOf;
   /** By what they have returned. */
   private readonly calls = new Map<AnyStateMachine, Call>();
   private readonly notes = new Set<string>();
+  /** Each call begins with the result of the one before. */
+  private readonly isChained: boolean;
 
-  constructor(given: AnyStateMachine, copy = copyOf) {
+  /** `source`: the code of the author's function. */
+  constructor(given: AnyStateMachine, source: string, copy = copyOf) {
+    this.isChained = AS_STATEMENT.test(source.replace(COMMENTS, ''));
     this.given = given;
     this.copy = copy;
   }
@@ -52,7 +60,8 @@ export class Redraws {
     const change: Change = (states, chart) => {
       for (const each of changes) this.edit(() => each(states, chart), chart, place);
     };
-    const call: Call = { change, machine: redraw(this.given, change, this.copy), place, isRead: false };
+    const base = (this.isChained ? this.machines.at(-1) : undefined) ?? this.given;
+    const call: Call = { change, machine: redraw(base, change, this.copy), place, isRead: false };
     const result = notingReads(call);
     this.calls.set(result, call);
     return result;
@@ -75,13 +84,15 @@ export class Redraws {
   notesFor(returned: AnyStateMachine): readonly string[] {
     const others = [...this.calls.values()].filter(({ machine }) => machine.config !== returned.config);
     const unused = others.find(({ isRead }) => !isRead);
-    if (unused !== undefined && !this.hasAllChanges(returned))
+    const isEndOfChain = this.isChained && this.machines.at(-1)?.config === returned.config;
+    if (unused !== undefined && !isEndOfChain && !this.hasAllChanges(returned))
       throw refusal(
         `the result of redraw()${unused.place} is not used, so its change would be lost`,
         'make all changes in one redraw(), and return it; of two alternatives, call only the one that is meant',
       );
     const noteOf = ({ place, isRead }: Call): string => {
-      const outcome = isRead ? 'only what is copied from it has an effect' : 'its change has no effect';
+      const alone = isRead ? 'only what is copied from it has an effect' : 'its change has no effect';
+      const outcome = isEndOfChain ? 'any later redraw() goes on from it' : alone;
       return `the result of redraw()${place} is not returned, and ${outcome}: make all changes in one redraw()`;
     };
     return [...this.notes, ...others.map(noteOf)];

@@ -86,3 +86,11 @@ test('a redraw whose change would be lost is refused', () => {
   expect(forgetful).toThrow('would be lost');
   expect(() => changed(({ redraw }) => redraw((states) => ({ ...states, b: {} })))).toThrow('returns a new object');
 });
+
+test('a redraw that stands as a statement takes effect, with a warning', () => {
+  const { role, notes } = changed(({ redraw }) => {
+    redraw(tagging('x'));
+    return redraw(tagging('y'));
+  });
+  expect([role.machine.root.tags, notes]).toEqual([['x', 'y'], [expect.stringContaining('goes on from it')]]);
+});

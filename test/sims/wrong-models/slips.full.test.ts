@@ -44,8 +44,10 @@ test('data on an order that a guard reads is refused at its line', async () => {
   await expect(underDraft('09-order-with-data')).rejects.toThrow(/tell\(\) in line 9 .* reads "epoch"/);
 });
 
-test('the first of two redraws is refused at its line', async () => {
-  await expect(underDraft('10-two-redraws')).rejects.toThrow('redraw() in line 8 is not used');
+test('the first of two redraws takes effect', async () => {
+  const { value, notices } = await withNotices(() => underDraft('10-two-redraws'));
+  expect(value.result.failures.map(({ property }) => property)).toContain('NO-TIMEOUT-RELEASE');
+  expect(notices).toContainEqual(expect.stringContaining('redraw() in line 8 is not returned'));
 });
 
 test('a split in the logs fails, and so does the message that nobody has sent', async () => {
