@@ -19,6 +19,7 @@ type Standing = 'own' | 'foreign' | 'unknown';
 const ANOTHER_JOURNAL = 'ANOTHER_JOURNAL';
 const FOREIGN =
   'the log knows this sink by another journal, so it promises nothing: stop it, and bring that journal back or give --restored';
+const NO_REGISTER = 'the log answers for composites, but not for the register of this journal';
 const UNCHECKED = 'a second journal of this sink would not be noticed';
 
 /** The log has given no answer that the claim could use. */
@@ -52,7 +53,7 @@ export class JournalClaim extends Part<{
 
   /** Throws the response to the prepare of this composite, unless the sink may promise. */
   async require(composite: Register): Promise<void> {
-    const { log, outside, reminders, clock } = this.sink;
+    const { log, outside } = this.sink;
     if (this.standing === 'unknown' && this.unchecked > 0) return this.letThrough();
     await this.ask();
     if (this.standing === 'unknown') {
@@ -64,12 +65,17 @@ export class JournalClaim extends Part<{
     if (this.standing === 'own') return;
     /** A log may serve only the composites that it has been told of. */
     this.unchecked++;
-    const why = new Error('the log answers for composites, but not for the register of this journal');
-    outside.warn(UNCHECKED, why, {});
+    outside.warn(UNCHECKED, new Error(NO_REGISTER), {});
+  }
+
+  /** A promise without the claim may also be another replica's, so an operator is told of the first one. */
+  notePromise(): void {
+    if (this.isOwn) return;
+    const { reminders, clock } = this.sink;
     reminders.set('unclaimed journal', clock.now(), () => ({
       compositeId: '',
       reasonCode: 'JOURNAL_UNCLAIMED',
-      message: `${why.message}, so ${UNCHECKED}`,
+      message: `${NO_REGISTER}, so ${UNCHECKED}`,
     }));
   }
 

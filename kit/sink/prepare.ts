@@ -102,6 +102,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
 
   async promise(entry: Entry): Promise<Answer> {
     const promised = this.sink.journal.put({ ...entry, state: 'PREPARED', deadline: this.deadline(entry.ttlMs) });
+    this.sink.claim.notePromise();
     return this.prepared(promised);
   }
 

@@ -258,8 +258,7 @@ function ofRun(evidence: Evidence, run: GivenRun, baseline: Baseline, today: str
   const firstOfCause = repeatedFailures(record.header.kind === 'conformance' ? unaccepted : []);
   const bad = judged.flatMap(({ check, accepted }) => {
     const reasons = ofCheck(check, accepted, baseline, today, reason);
-    const first = firstOfCause.get(check);
-    return first === undefined ? reasons : reasons.map((each) => ({ ...each, repeats: first.name }));
+    return firstOfCause.has(check) ? reasons.map((each) => ({ ...each, repeatedCheck: check.name })) : reasons;
   });
   const excused = judged.filter(({ check, accepted }) => check.verdict === 'violated' && accepted !== undefined).length;
   const objections = [

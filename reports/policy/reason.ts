@@ -7,8 +7,8 @@ export interface Reason {
   /** `missing`: there was nothing to judge. */
   readonly answer: 'yes' | 'no' | 'missing';
   readonly why: string;
-  /** The check of the same run that shows the same bug. The table has only that one. */
-  readonly repeats?: string;
+  /** The name of its check, if another check of the run shows the same bug. Only that other one gets a row. */
+  readonly repeatedCheck?: string;
 }
 
 export interface Decision {

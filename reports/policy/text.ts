@@ -1,18 +1,19 @@
 /** The decision of a gate as a table of reasons, failures first. */
-import { counted, oneLine } from '../characters.ts';
+import { oneLine } from '../characters.ts';
 import type { Paint } from '../paint.ts';
 import { type Cell, table } from '../table.ts';
 import type { Decision, Reason } from './reason.ts';
 
 const ORDER: readonly Reason['answer'][] = ['no', 'missing', 'yes'];
 const SHOWN = 60;
+const NAMED = 12;
 
 export function decisionText({ answer, reasons }: Decision, paint: Paint): string {
   const brushes = { yes: paint.green, no: paint.red, missing: paint.yellow } as const;
   const sorted = ORDER.flatMap((each) =>
-    reasons.filter((reason) => reason.answer === each && reason.repeats === undefined),
+    reasons.filter((reason) => reason.answer === each && reason.repeatedCheck === undefined),
   );
-  const repeated = reasons.length - sorted.length;
+  const repeated = [...new Set(reasons.flatMap(({ repeatedCheck }) => repeatedCheck ?? []))];
   const rows = sorted
     .slice(0, SHOWN)
     .map((each): readonly Cell[] => [{ text: each.answer, brush: brushes[each.answer] }, each.about, each.why]);
@@ -20,12 +21,15 @@ export function decisionText({ answer, reasons }: Decision, paint: Paint): strin
   return [
     ...table(columns, rows, paint),
     ...(sorted.length > SHOWN ? [`and ${sorted.length - SHOWN} more; --json has all of them`] : []),
-    ...(repeated === 0
-      ? []
-      : [`${counted(repeated, 'more check fails', 'more checks fail')} for the same causes; --json has all of them`]),
+    ...(repeated.length === 0 ? [] : [repeatedText(repeated)]),
     '',
     paint.bold(brushes[answer](SENTENCES[answer])),
   ].join('\n');
+}
+
+function repeatedText(checks: readonly string[]): string {
+  const more = checks.length > NAMED ? ` and ${checks.length - NAMED} more; --json has all of them` : '';
+  return oneLine(`For the same causes these fail too: ${checks.slice(0, NAMED).join(', ')}${more}`);
 }
 
 const SENTENCES: Readonly<Record<Decision['answer'], string>> = {

@@ -77,5 +77,5 @@ test("a chart has the provider's timer only if the draft starts it", () => {
 test('the replay of a run that never ends fails again', () => {
   const { out } = run('verify --draft reference+A6_scope=global --liveness --children 1 --runs 0 --json');
   const { replay } = JSON.parse(out).failures[0];
-  expect(run(replay.replace('finality ', '')).code).toBe(1);
+  expect(run(replay.replace('finality ', '').replaceAll("'", '')).code).toBe(1);
 });
