@@ -79,7 +79,7 @@ process.on('message', ({ id, listen, connect }) => {
   const fail = (error) => process.send({ id, error: error.message });
   if (connect !== undefined) {
     const reach = (host, failed) => {
-      const socket = net.connect(connect, host, () => process.send({ id }, socket)).on('error', failed);
+      const socket = net.connect(connect, host, () => process.send({ id }, socket)).pause().on('error', failed);
     };
     reach('127.0.0.1', () => reach('::1', fail));
   } else {
