@@ -46,9 +46,11 @@ install_programs() {
   # `.ci/run` does not run examples/workers.
   [ -z "${CHECKS:-}" ] || { command -v sidekiq >/dev/null && python3 -c 'import celery, redis, rq' 2>/dev/null; } ||
     apt_install python3-celery python3-redis python3-rq ruby-sidekiq
-  # `.ci/run` does not run examples/xa and examples/connections.
+  # `.ci/run` does not run examples/xa, examples/connections and the tests with RabbitMQ.
   [ -z "${CHECKS:-}" ] || { [ -f /usr/share/java/btm.jar ] && [ -x /usr/lib/rabbitmq/bin/rabbitmq-server ]; } ||
     apt_install rabbitmq-server libbtm-java libgeronimo-jta-1.2-spec-java libmariadb-java libslf4j-java
+  # `.ci/run` does not run Python's clients of RabbitMQ.
+  [ -z "${CHECKS:-}" ] || python3 -c 'import kombu, pika' 2>/dev/null || apt_install python3-kombu python3-pika
   [ -z "${CHECKS:-}" ] || from_conda_forge mongod mongodb=7.0.34
   from_conda_forge temporal temporalio-cli=1.7.0
   # `.ci/run` does not compile the starter and the tutorial in Go.

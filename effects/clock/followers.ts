@@ -23,6 +23,9 @@ const SPIN_MS = 0.5;
 const LONGEST_PAUSE_MS = 10;
 /** The servers that the harness starts. Their timers end the waits of their clients, as that of a blocking pop does. */
 const STORE = /^(postgres|mariadbd|mysqld|redis-server)\n/;
+/** RabbitMQ is a store too. It is known by its arguments, since the program may run on Erlang's machine as well. */
+const RABBITMQ = /^[^\0]*beam\.smp\0.*\0-s\0rabbit\0boot\0/s;
+const ERLANG_HELPER = /^(erl_child_setup|inet_gethost)\n/;
 /** No client waits for the timers of these processes, and waking them at every step would take much of a search. */
 const HOUSEKEEPING = /^postgres: (checkpointer|background writer|walwriter|(autovacuum|logical replication) launcher)/;
 
@@ -238,7 +241,7 @@ export class Followers {
     for (const [pid, follower] of this.processes) {
       const main = follower.threads.get(pid)?.thread;
       if (follower.isStore === undefined && main !== undefined && this.strays.examineProcess(main)) {
-        follower.isStore = STORE.test(procFile(`${pid}/comm`));
+        follower.isStore = isStoreProcess(pid);
         follower.isHousekeeping = follower.isStore && HOUSEKEEPING.test(procFile(`${pid}/cmdline`));
         if (follower.isHousekeeping) {
           main.close();
@@ -257,6 +260,14 @@ export class Followers {
   private addNewProcesses(): void {
     for (const pid of this.strays.readReports()) this.add(pid);
   }
+}
+
+/** RabbitMQ's helpers descend from it. */
+function isStoreProcess(pid: number): boolean {
+  const name = procFile(`${pid}/comm`);
+  if (STORE.test(name) || RABBITMQ.test(procFile(`${pid}/cmdline`))) return true;
+  const parent = /^PPid:\s+(\d+)/m.exec(ERLANG_HELPER.test(name) ? procFile(`${pid}/status`) : '')?.[1];
+  return parent !== undefined && isStoreProcess(Number(parent));
 }
 
 /** The sleepers in groups that are due at one moment, the earliest first. */

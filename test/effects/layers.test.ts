@@ -13,6 +13,7 @@ const LAYERS = [
   'messages',
   'provider',
   'database',
+  'brokers',
   'reader',
   'drivers',
   'search',

@@ -1,0 +1,8 @@
+/** The brokers that the harness can start. */
+import type { Broker, BrokerSetting } from './broker.ts';
+import { Nats } from './nats.ts';
+import { RabbitMq } from './rabbitmq.ts';
+
+export function newBroker(kind: 'rabbitmq' | 'nats', setting: BrokerSetting): Broker {
+  return kind === 'rabbitmq' ? new RabbitMq(setting) : new Nats(setting);
+}
