@@ -28,9 +28,14 @@ const MACHINE_FLAGS = [
 /** These watch the machine by timers, and some start programs to do so. A version that lacks one loses nothing. */
 const MONITORS = ['rabbit_disk_monitor_sup', 'rabbit_epmd_monitor_sup', 'background_gc_sup'];
 
-/** Erlang evaluates this once the broker has booted. */
+/**
+ * Erlang evaluates this once the broker has booted. The intervals of its module `timer` only check the broker's own health. After a
+ * jump they would make up for every tick, which takes a second for each day.
+ */
 const AFTER_BOOT = `
   [catch supervisor:terminate_child(rabbit_sup, Monitor) || Monitor <- [${MONITORS.join(', ')}]],
+  TimerTables = [Table || Table <- ets:all(), ets:info(Table, owner) =:= whereis(timer_server)],
+  [catch [timer:cancel({interval, element(1, Timer)}) || Timer <- ets:tab2list(Table)] || Table <- TimerTables],
   io:format("~n${READY}~n").`;
 
 /** The tag `impersonator` lets a message name any user as its sender, since the program does not know its real login. */
@@ -49,7 +54,6 @@ const configuration = (port: number, { username, password }: Login): string => `
     {collect_statistics, none},
     {collect_statistics_interval, ${RARELY_MS}},
     {core_metrics_gc_interval, ${RARELY_MS}},
-    {memory_monitor_interval, ${RARELY_MS}},
     {vm_memory_calculation_strategy, allocated},
     {disk_free_limit, 0},
     {log, [{console, [{enabled, true}, {level, error}]}, {file, [{file, false}]}]}
