@@ -1,7 +1,7 @@
 /**
  * An order does not end with the request that has met a fault. So a schedule that passes is run again with a client that goes on:
- * - If a request was left without a clear response, a *patient* client asks again after time has passed.
  * - After a single fault, the client sends a *sequel*: a later action, an abort or an undo.
+ * - If any request, a sequel too, was left without a clear response, a *patient* client asks again after time has passed.
  *
  * Neither counts as a fault. Each has a run of its own, since a retry or an undo could cover up what the fault has left.
  */
@@ -23,7 +23,9 @@ export async function playWithSequels(part: Part, play: Play): Promise<Run | und
 
   const runs = [answered];
   for (const sequel of schedule.length === 1 ? (answered.sequels ?? []) : []) {
-    const run = await play({ ...part, isPatient, sequel });
+    const first = await play({ ...part, isPatient, sequel });
+    const needsPatience = !isPatient && hasPassed(first) && first?.mayAskLater === true;
+    const run = needsPatience ? await play({ ...part, isPatient: true, sequel }) : first;
     if (run === undefined || !hasPassed(run)) return run;
     runs.push(run);
   }

@@ -58,6 +58,15 @@ test('a later action that is refused only after a fault gets a warning', async (
   expect([exitCode, result.oddities], text).toEqual([0, [expect.stringContaining('then refund was refused')]]);
 });
 
+test.each([
+  ['sheds,forgets', '10', ['SAGA-LEAK.charge']],
+  ['sheds,forgets', '0', ['SAGA-LEAK.charge']],
+  ['sheds', '10', []],
+])('a later action that gets no clear response is asked again (%s, %s s)', async (style, seconds, failed) => {
+  const { exitCode, result, text } = await tested(till(style, IN_TURN, seconds), options);
+  expect([exitCode, failedIn(result)], text).toEqual([failed.length, failed]);
+});
+
 describe('behind a circuit breaker', () => {
   test.each(['0.5', '10', '300'])('of %s s, a charge without a key fails', async (seconds) => {
     const { result, text } = await tested(till('breaker,no-key', { actions: { pay } }, seconds), options);

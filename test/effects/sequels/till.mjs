@@ -4,6 +4,7 @@
  * - `admits`: it refuses to revert a charge whose id it lacks.
  * - `no-key`: it sends no idempotency key.
  * - `breaker`: it does not try twice, but answers 503 for PAUSE seconds.
+ * - `sheds`: it tries twice, and then answers 503 to a revert for PAUSE seconds.
  */
 import { createServer } from 'node:http';
 
@@ -23,10 +24,8 @@ async function pay(order) {
   try {
     if (!charges.has(order)) charges.set(order, await post('/charges', order));
   } catch {
-    if (has('breaker')) {
-      closedUntil = Date.now() + 1000 * PAUSE;
-      return 503;
-    }
+    if (has('breaker') || has('sheds')) closedUntil = Date.now() + 1000 * PAUSE;
+    if (has('breaker')) return 503;
     const id = await post('/charges', order);
     if (!has('forgets')) charges.set(order, id);
   }
@@ -34,6 +33,7 @@ async function pay(order) {
 }
 
 async function decide(verb, order) {
+  if (has('sheds') && Date.now() < closedUntil) return 503;
   const id = verb === 'capture' ? await post('/charges', order) : charges.get(order);
   if (id === undefined) return has('admits') ? 404 : 200;
   await post(`/charges/${id}/${verb}`, order);
