@@ -107,8 +107,8 @@ export class Followers {
   get timers(): readonly Timer[] {
     const { now } = this.clock;
     const threads = [...this.processes.values()].flatMap((each) => (each.isStore ? [] : [...each.threads.values()]));
-    return threads.flatMap(({ sleep, measured }) =>
-      sleep && measured ? { dueInMs: sleep.deadline - now, lengthMs: measured.lengthMs } : [],
+    return threads.flatMap(({ thread, sleep, measured }) =>
+      sleep && measured ? { tid: thread.tid, dueInMs: sleep.deadline - now, lengthMs: measured.lengthMs } : [],
     );
   }
 

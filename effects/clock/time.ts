@@ -44,6 +44,8 @@ export class Time {
   readonly length: number;
   /** Of the fault, once it has struck. */
   jumpMs: number | undefined;
+  /** The time of the fault is passing right now. */
+  isJumping = false;
   /** How much of the jump had passed when the caller gave up, or a provider last changed. */
   turnMs: number | undefined;
   /** The program must not be started before this resolves. */
@@ -129,7 +131,9 @@ export class Time {
     run.record(delay);
     /** From now on no job is held for a response, and that must not depend on whether it has begun already. */
     run.races.releaseHeldJobs();
+    this.isJumping = true;
     const { passed, turn } = await this.pass(ms, hooks, waiter);
+    this.isJumping = false;
     delay.delayMs = passed;
     if (!isFirst) return;
     this.turnMs = passed < ms || hooks.isOver?.() === true ? passed : turn;

@@ -20,6 +20,9 @@ const MAX_SHORTER_JUMPS = 3;
 
 const fails = (run: Run | undefined): boolean => run !== undefined && run.broken.length > 0;
 
+/** No wait can mend a double. Anything else may only be waiting for the end of a loop of sleeps. */
+const isFinal = ({ harms }: Run): boolean => harms.every(({ rule }) => rule === 'SAGA-DOUBLE');
+
 export class Jumps {
   /** For each schedule that has failed, the shortest jump with which it does. */
   private readonly shortestBySchedule = new Map<string, number>();
@@ -34,7 +37,7 @@ export class Jumps {
   async play(schedule: FaultSchedule, play: Play): Promise<Run | undefined> {
     const jump = schedule.find(({ fault }) => fault === 'time-passes');
     const knownMs = jump?.ms ?? this.shortestBySchedule.get(scheduleText(schedule));
-    if (knownMs !== undefined) return play(withJump(schedule, knownMs), this.confirmingGrain);
+    if (knownMs !== undefined) return this.confirmedWithJump(withJump(schedule, knownMs), play);
 
     if (jump === undefined && this.needsFineSteps) return play(schedule, 'exact');
     const longest = await play(schedule, 'coarse');
@@ -63,14 +66,27 @@ export class Jumps {
 
   /** For a failure without a jump. Time passes at the end of every run, and a coarse step there may have gone past a timer. */
   private async confirmedInFineSteps(schedule: FaultSchedule, run: Run, play: Play): Promise<Run | undefined> {
-    if (run.time?.hasSkipped !== true || run.broken.every((id) => this.confirmed.has(id))) return run;
-    /** No wait can mend a double. Anything else may only be waiting for the end of a loop of sleeps. */
-    const isFinal = run.harms.every(({ rule }) => rule === 'SAGA-DOUBLE');
-    const fine = await play(schedule, isFinal ? 'fine' : 'exact');
+    if (!this.isInDoubt(run)) return run;
+    const fine = await play(schedule, isFinal(run) ? 'fine' : 'exact');
     if (!fails(fine)) this.confirmingGrain = 'fine';
     this.needsFineSteps ||= !fails(fine) && schedule.length === 0;
     for (const id of fine?.broken ?? []) this.confirmed.add(id);
     return fine;
+  }
+
+  /** Runs a schedule whose jump has a length, in steps that are small enough for a failure to count. */
+  private async confirmedWithJump(schedule: FaultSchedule, play: Play): Promise<Run | undefined> {
+    const run = await play(schedule, this.confirmingGrain);
+    if (run === undefined || isFinal(run) || !this.isInDoubt(run)) return run;
+    const exact = await play(schedule, 'exact');
+    for (const id of exact?.broken ?? []) this.confirmed.add(id);
+    /** Later repeats are not exact, and should tell the same story. */
+    return this.isInDoubt(run) ? exact : run;
+  }
+
+  /** A step past a timer may have caused one of its failures. */
+  private isInDoubt({ time, broken }: Run): boolean {
+    return time?.hasSkipped === true && broken.some((id) => !this.confirmed.has(id));
   }
 
   /** The run with the shortest jump that fails. If that passes in smaller steps, the program only gets a warning. */
@@ -82,7 +98,7 @@ export class Jumps {
     const doubled = lengths.find((each) => each >= 2 * shortest) ?? longest;
     let run: Run | undefined;
     for (const ms of new Set([shortest, doubled])) {
-      run = await play(withJump(schedule, ms), this.confirmingGrain);
+      run = await this.confirmedWithJump(withJump(schedule, ms), play);
       if (!fails(run)) continue;
       this.shortestBySchedule.set(scheduleText(schedule), ms);
       return run;
