@@ -30,12 +30,14 @@ const MONITORS = ['rabbit_disk_monitor_sup', 'rabbit_epmd_monitor_sup', 'backgro
 
 /**
  * Erlang evaluates this once the broker has booted. The intervals of its module `timer` only check the broker's own health. After a
- * jump they would make up for every tick, which takes a second for each day.
+ * jump they would make up for every tick, which takes a second for each day. Erlang 25 has them in a table, and later versions
+ * have a process for each.
  */
 const AFTER_BOOT = `
   [catch supervisor:terminate_child(rabbit_sup, Monitor) || Monitor <- [${MONITORS.join(', ')}]],
   TimerTables = [Table || Table <- ets:all(), ets:info(Table, owner) =:= whereis(timer_server)],
   [catch [timer:cancel({interval, element(1, Timer)}) || Timer <- ets:tab2list(Table)] || Table <- TimerTables],
+  [exit(Process, kill) || Process <- processes(), {_, {timer, interval_loop, _}} <- [process_info(Process, current_function)]],
   io:format("~n${READY}~n").`;
 
 /** The tag `impersonator` lets a message name any user as its sender, since the program does not know its real login. */
