@@ -40,8 +40,8 @@ export class AmqpWire extends Passage<Command> {
     super(ends);
     this.login = login;
     this.declared = declared;
-    onCommands(ends.near, 'client', (command) => this.takeFromProgram(command));
-    onCommands(ends.far, 'server', (command) => this.receive(command));
+    onCommands(ends.near, 'client', (command) => this.receiveFromProgram(command));
+    onCommands(ends.far, 'server', (command) => this.receiveFromBroker(command));
     void this.closed.then(() => clearInterval(this.heartbeatTimer));
   }
 
@@ -95,7 +95,13 @@ export class AmqpWire extends Passage<Command> {
     return ({ method }) => method === 'access.request-ok';
   }
 
-  private receive(command: Command): void {
+  /** After a jump, a client may check for a heartbeat before it reads one. It then still has the response to its own last one. */
+  private receiveFromProgram(command: Command): void {
+    if (command.bytes.equals(HEARTBEAT)) this.sendHeartbeat();
+    this.takeFromProgram(command);
+  }
+
+  private receiveFromBroker(command: Command): void {
     const { method } = command;
     if (method === 'connection.open-ok') this.noteOpen();
     if (method === 'connection.close' || method === 'connection.close-ok') this.isOpen = false;
