@@ -4,6 +4,8 @@
  */
 import { FAULT_NAMES, SYNC_FAULT_NAMES } from '../harness/search/faults.ts';
 import { effectsJsonSchema } from './file/schema.ts';
+import { flowPartsOf } from './file/spec.ts';
+import { systemJsonSchema } from './file/system-schema.ts';
 import { withClientPlayed } from './learn/client.ts';
 import { learnScript } from './learn/script.ts';
 import { learnServer } from './learn/server.ts';
@@ -23,12 +25,14 @@ export const EFFECTS = {
   name: ROLE,
   suite: SUITE,
   jsonSchema: effectsJsonSchema,
+  systemJsonSchema,
   planSchema: effectsPlanSchema,
   failureSchema: savedFailureSchema,
   file: EFFECTS_FILE,
   faults: FAULT_NAMES,
   syncFaults: SYNC_FAULT_NAMES,
   scopeOf,
+  flowPartsOf,
   whyNotContained,
   search: searchEffects,
   merged: mergedEffects,

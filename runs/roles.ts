@@ -21,6 +21,7 @@ export const ROLES: readonly Role[] = [SINK, LOG, SAGA, DELEGATOR, AGENT, COORDI
 /** The JSON Schemas of the files that are targets, and of a party's wire and log, by role. */
 export const ROLE_FILES: Readonly<Record<string, () => object>> = Object.fromEntries([
   [EFFECTS.name, EFFECTS.jsonSchema],
+  [`${EFFECTS.name}-3`, EFFECTS.systemJsonSchema],
   [PARTY.name, PARTY.jsonSchema],
   ...ROLES.flatMap(({ name, file }) => (file?.jsonSchema === undefined ? [] : [[name, file.jsonSchema]])),
 ]);

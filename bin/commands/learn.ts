@@ -97,7 +97,7 @@ async function drafted(
   if (file !== undefined && kindOf(file) === 'effects') {
     unused(['serve', 'host', 'webhook', 'url', 'env', 'passEnv', 'allow', 'upstream'], 'beside an effects file');
     const { client, written } = await specFrom(file, { ...options, ...(signal && { signal }) });
-    if (client !== undefined && written !== undefined) return parsed(written);
+    if (client !== undefined && written.version !== 3) return parsed(written);
     throw badInput(`${file} is an effects file already`, 'Give it to finality test effects.');
   }
   if (file === undefined) unused(['host'], 'without a HAR file');

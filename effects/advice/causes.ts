@@ -11,6 +11,7 @@
  * repairs. Stored results contain their own sentences, so a row may be removed.
  */
 
+import { EDGES } from './edge-causes.ts';
 import { FILE } from './file-causes.ts';
 import { FLOWS } from './flow-causes.ts';
 import { JOBS } from './job-causes.ts';
@@ -225,6 +226,7 @@ export const REASONS = {
   ...SERVED,
   ...FLOWS,
   ...JOBS,
+  ...EDGES,
   ...FILE,
   ...WHOLE_PROGRAM,
 } as const satisfies Record<string, Row>;

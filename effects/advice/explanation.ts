@@ -1,7 +1,8 @@
 /** Explains the violations of one run: gives each a cause and a fix, and makes the rows of the trace. It cannot change the verdict. */
 import type { Violation } from '../check/check.ts';
 import type { Spec } from '../file/spec.ts';
-import { type CallEvent, CLIENT, callsIn, type Event, isOwnCall } from '../history/events.ts';
+import { hasSeveralServices, lanesByInstance } from '../history/edges.ts';
+import { type CallEvent, CLIENT, callsIn, type Event, isOwnCall, PROGRAM } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import { deliveriesIn } from '../history/jobs.ts';
 import { lanesOf } from '../history/lanes.ts';
@@ -15,6 +16,7 @@ import { jobStepsOf, whyJobIsUndone } from './lost-jobs.ts';
 import { markOf, type Row } from './rows.ts';
 import { programNote, shownEvents } from './shown-events.ts';
 import { traceOf } from './trace.ts';
+import { whyAcrossEdges } from './why-edges.ts';
 import { whySeen } from './why-seen.ts';
 
 /** Of the reads and writes of the affected record, the first screen of a report has the last so many. */
@@ -24,6 +26,8 @@ const MAX_ACCESSES = 8;
 export interface Circumstances {
   /** What the run without faults has shown about work outside requests. */
   readonly root: { readonly jobs: readonly string[]; readonly hasBackground: boolean } | undefined;
+  /** In a system, the names of the lasting writes that this action makes without faults. */
+  readonly usualWrites?: readonly string[] | undefined;
   /** What a server has printed, if that is worth showing. */
   readonly stderr: string | undefined;
   /** What a replay of this failure has read of the affected record at each step. */
@@ -44,28 +48,35 @@ export function explain(
   circumstances: Circumstances,
 ): Explained {
   if (violations.length === 0) return { findings: [], trace: [] };
-  const { root, stderr, replay, scrubbed } = circumstances;
+  const { root, stderr, replay, scrubbed, usualWrites = [] } = circumstances;
+  const isAcrossServices = hasSeveralServices(spec);
   const printed = stderr === undefined ? [] : [programNote(`has on stderr: ${stderr}`)];
-  const deliveries = deliveriesIn(history.events);
+  const deliveries = isAcrossServices ? [] : deliveriesIn(history.events);
   const jobSteps = jobStepsOf(deliveries);
   /** A worker's polls and heartbeats are left out, except for the statement by which it takes a job. */
   const isWorthShowing = (event: Event) => event.type !== 'call' || event.isRoutine !== true || jobSteps.has(event);
-  const events = [...shownEvents(spec, history, violations).filter(isWorthShowing), ...printed];
-  const lanes = lanesOf(events, root?.jobs, history.asides);
+  const shown = [...shownEvents(spec, history, violations).filter(isWorthShowing), ...printed];
+  const events = isAcrossServices ? shown.map(asNoteOfSystem) : shown;
+  const lanes = isAcrossServices ? lanesByInstance(events) : lanesOf(events, root?.jobs, history.asides);
   const essential = new Set<Event>(jobSteps.keys());
   const marks: [CallEvent, string][] = [];
 
   const findings = violations.map((violation) => {
     const finding = diagnose(violation, spec, history);
     const failure = new FailureContext(finding, events, lanes, spec);
-    const explanation = whyBranchesDiffer(failure, history) ?? whyJobIsUndone(failure, deliveries) ?? whySeen(failure);
+    const isSum = finding.reason.code === 'invariant/sum';
+    const isOfEdges = isSum || (isAcrossServices && finding.reason.code === 'unexplained');
+    const explanation =
+      whyBranchesDiffer(failure, history) ??
+      (isOfEdges ? whyAcrossEdges(failure, usualWrites) : (whyJobIsUndone(failure, deliveries) ?? whySeen(failure)));
     for (const event of essentialEventsOf(failure)) essential.add(event);
 
     /** If the violation was over by the end, the last change of its record is the one that ended it, and explains nothing. */
     const lastsUntilEnd = violation.seenIn === undefined;
-    const lastChange = lastsUntilEnd
-      ? lastChangeFor(failure, explanation, history, replay, root?.hasBackground === true)
-      : {};
+    const lastChange =
+      lastsUntilEnd && !isOfEdges
+        ? lastChangeFor(failure, explanation, history, replay, root?.hasBackground === true)
+        : {};
 
     /** A call that has changed something at a provider needs no mark here, since that change marks it. */
     const culprits = lastChange.call ? [lastChange.call] : (explanation.culprits ?? []);
@@ -74,10 +85,13 @@ export function explain(
     return { ...finding, ...explanation, ...lastChange };
   });
 
-  const rows = traceOf(events, { lanes, essential, marks, jobSteps, scrubbed });
+  const rows = traceOf(events, { lanes, essential, marks, jobSteps, scrubbed, namesCallees: isAcrossServices });
   const bystanders = bystandersIn(callsIn(events), findings);
   return { findings, trace: rows.map((row) => withoutMarksOf(bystanders, row, scrubbed)) };
 }
+
+const asNoteOfSystem = (event: Event): Event =>
+  event.type === 'note' && event.party === PROGRAM ? { ...event, party: 'system' } : event;
 
 /** The events that the cause mentions, and the last reads and writes of the affected record. */
 function essentialEventsOf(failure: FailureContext): readonly Event[] {

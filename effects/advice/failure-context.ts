@@ -51,8 +51,11 @@ export const changeText = ({ effect, to, isPart }: Change): string =>
   `${effect} ${isPart ? 'was undone in part' : CHANGE_WORDS[to]}`;
 
 /** What the call's fault did, as a clause. It is empty if the call got none. */
-export function faultText({ fault, isStatement, exchange }: CallEvent): string {
+export function faultText({ fault, isStatement, exchange, sort, from, to, receiver }: CallEvent): string {
   if (fault === null) return '';
+  if (sort !== undefined && fault === 'restart') return `${receiver ?? to} was restarted`;
+  if (sort === 'deliver') return fault === 'kill-before' ? `${from} was killed before it arrived` : 'it was lost';
+  if (sort === 'ack') return 'it was lost';
   if (isStatement === true && fault === 'error-before') return 'the server gave an error, as at a failover';
   if (exchange === 'push') return 'it was lost, and the connection broke';
   return faultNamed(fault).text;

@@ -3,7 +3,7 @@
  * Where the cause is just `{seen}`, `races.ts` or `sequences.ts` has written the whole sentence from the trace.
  */
 
-const GUARD =
+export const GUARD =
   'check the state and change it in one atomic step on every path that leads here, and before any provider is called: by a unique key, a write with a condition, or a lock that is taken before the read';
 
 export const FLOWS = {

@@ -8,7 +8,7 @@
  */
 import { MAX_EXCERPT } from '../../model/excerpt.ts';
 import type { Effect } from '../file/spec.ts';
-import { hasWorker } from '../file/spec.ts';
+import { databasesOf, hasWorker } from '../file/spec.ts';
 import { type CallEvent, callsIn, changesIn, type Event, isRestart, PROGRAM } from '../history/events.ts';
 import type { History, Span } from '../history/history.ts';
 import { closeOf, type Lane } from '../history/lanes.ts';
@@ -86,7 +86,7 @@ function couldReplayTellMore(
   { culprits = [] }: Explanation,
   { events }: History,
 ): boolean {
-  if (!isSql(record)) return !isWrittenByStatements(failure) && failure.spec.database === undefined;
+  if (!isSql(record)) return !isWrittenByStatements(failure) && databasesOf(failure.spec).length === 0;
   const locksTable = callsIn(events).some(({ label }) => LOCKS_TABLE.test(label));
   return isWrittenByStatements(failure) && culprits.length === 0 && !locksTable;
 }

@@ -1,5 +1,5 @@
 /** Explains a missing effect by a write or a message that never arrived, and that the program has not sent again. */
-import { type CallEvent, isPortCall, isToOwnStore } from '../history/events.ts';
+import { type CallEvent, isInternal, isPortCall } from '../history/events.ts';
 import { hasFailed } from '../history/statements.ts';
 import type { FailureContext } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
@@ -11,7 +11,7 @@ const isLostOnTheWay = (call: CallEvent): boolean =>
 export function lostWrite(failure: FailureContext): Explanation | undefined {
   const { calls, finding } = failure;
   if (!failure.isMissing || finding.isAtProvider === true) return undefined;
-  const lost = calls.findLast((call) => isToOwnStore(call) && isLostOnTheWay(call));
+  const lost = calls.findLast((call) => isInternal(call) && isLostOnTheWay(call));
   if (lost === undefined) return undefined;
   const later = calls.slice(calls.indexOf(lost) + 1);
   if (later.some((call) => call.label === lost.label && !hasFailed(call))) return undefined;

@@ -97,6 +97,7 @@ const readingFor = ({ seenIn }: Violation, history: History): Snapshot | undefin
 /** The notes that end the trace. A report marks the last step, so the book of the affected customer comes after the others. */
 function closingNotes(violation: Violation, history: History): readonly NoteEvent[] {
   const { rule, name, text, order } = violation;
+  if (violation.seen?.code === 'invariant/sum') return [programNote(`has not kept the sum ${name}`)];
   if (rule === 'EFFECT-INVARIANT') return [programNote(`has broken the invariant ${name}`)];
   if (rule === 'EFFECT-OVERSOLD') return [programNote(`has answered so that ${text}`)];
   const books = readingFor(violation, history)?.records.filter(({ effect }) => effect === name) ?? [];

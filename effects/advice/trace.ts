@@ -45,6 +45,8 @@ export interface TraceOptions {
   readonly marks: readonly (readonly [CallEvent, string])[];
   /** What the statements do that take or acknowledge a job. */
   readonly jobSteps?: ReadonlyMap<CallEvent, string>;
+  /** There are several services and stores, so each row says to which one it goes. */
+  readonly namesCallees?: boolean;
   scrubbed(text: string): string;
 }
 
@@ -132,6 +134,19 @@ function momentOfNote(note: NoteEvent): Moment {
 
 function momentOfLateCall(event: LateEvent): Moment {
   const { call, changes } = event;
+  if (call.sort !== undefined) {
+    const text = `gets the late ${call.label}`;
+    return {
+      at: timeOf(event),
+      kind: 'fault',
+      from: call.receiver ?? call.to,
+      to: null,
+      text,
+      result: '',
+      changed: [],
+      isTelling: true,
+    };
+  }
   const effects = joined(changes.map(changeText)) || 'no effect';
   const text = `${call.caveat === 'undecided' ? 'decides' : 'gets the late'} ${call.label}: ${effects}`;
   return { at: timeOf(event), kind: 'fault', from: call.to, to: null, text, result: '', changed: marksOf(changes) };
@@ -147,7 +162,7 @@ function beginsFault(call: CallEvent, events: readonly Event[]): boolean {
 /** Whether the response reached the caller. Undefined if none was sent. */
 function fateOfResponse({ fault, reply }: CallEvent): Row['reply'] {
   if (reply === HUNG_UP) return 'lost';
-  if (fault === null) return reply === '' || reply === NO_REPLY ? undefined : 'arrives';
+  if (fault === null || fault === 'restart') return reply === '' || reply === NO_REPLY ? undefined : 'arrives';
   const { reply: whatCallerGets, effect } = faultNamed(fault);
   const isResponseBroken = whatCallerGets === 'none' || whatCallerGets === 'cut';
   if (!isResponseBroken) return 'arrives';
@@ -161,7 +176,12 @@ function isUsuallyEssential(call: CallEvent): boolean {
   return isRead(call.verb) || isWebhook(call) || call.lock === 'lapses' || (call.from === CLIENT && hasNotableResponse);
 }
 
-/** A request to the program goes from its sender to its lane. A call of the program goes from its lane to the service. */
+/** A request to the program and a delivery go from their sender to their lane. Any other call goes from its lane to its callee. */
+function endsOf({ from, to, receiver, sort }: CallEvent, lane: string): readonly [from: string, to: string] {
+  if (to === PROGRAM) return [from, lane];
+  return sort === 'deliver' ? [to, lane] : [lane, receiver ?? to];
+}
+
 function momentsOfCall(
   call: CallEvent,
   events: readonly Event[],
@@ -171,7 +191,9 @@ function momentsOfCall(
   const { key, fault, changes } = call;
   const lane = options.lanes.get(call)?.name ?? PROGRAM;
   const isRequest = call.to === PROGRAM;
-  const [from, to] = isRequest ? [call.from, lane] : [lane, call.to];
+  const [from, to] = endsOf(call, lane);
+  /** Another service handles it long after its caller has seen the fault. */
+  const isLateCall = fault === 'late' && call.sort !== undefined;
   const isFault = beginsFault(call, events);
   const marks = options.marks.flatMap(([culprit, mark]) => (culprit === call ? [mark] : []));
   const shared = {
@@ -182,8 +204,9 @@ function momentsOfCall(
     isError: isRequest && (call.status ?? 0) >= 400,
   } as const;
 
-  const withKey = key === null ? call.label : `${call.label}, key ${keyText(key)}`;
-  const remark = isRequest && lane !== 'webhook' ? lane : options.jobSteps?.get(call);
+  const callee = options.namesCallees === true ? ` ${call.isStatement ? 'at' : 'to'} ${to}` : '';
+  const withKey = key === null ? `${call.label}${callee}` : `${call.label}${callee}, key ${keyText(key)}`;
+  const remark = isRequest && lane !== 'webhook' && callee === '' ? lane : options.jobSteps?.get(call);
   const text = remark === undefined ? withKey : `${withKey} (${remark})`;
   /** A request has its fault where it is sent, and its marks at its response. For a call of the program it is the other way round. */
   const sending = {
@@ -192,7 +215,7 @@ function momentsOfCall(
     from,
     to,
     text,
-    result: isRequest ? faultText(call) : '',
+    result: isRequest || isLateCall ? faultText(call) : '',
     changed: isRequest ? [] : marks,
   };
 
@@ -206,7 +229,7 @@ function momentsOfCall(
   const responding = {
     ...atReceiver,
     at: endsWithResponse ? Math.max(doneAt(call), endOf(call)) : doneAt(call),
-    result: joined([isRequest ? '' : faultText(call), responseText(call)]),
+    result: joined([isRequest || isLateCall ? '' : faultText(call), responseText(call)]),
     reply: isRequest && !endsWithResponse ? undefined : fate,
     changed: isRequest ? marks : [],
   };

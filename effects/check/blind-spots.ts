@@ -3,7 +3,7 @@
  * its place in the file, and with `false`, since it does not prevent a pass.
  */
 import type { Lookups } from '../file/lookups.ts';
-import { type Effect, isLocal, routeOf, type Spec } from '../file/spec.ts';
+import { databasesOf, type Effect, isLocal, routeOf, type Spec } from '../file/spec.ts';
 import { mayDoAnythingTo } from './expectations.ts';
 
 export function reportBlindSpots(spec: Spec, lookups: Lookups): void {
@@ -25,11 +25,13 @@ function reportActionsWithoutClaims(spec: Spec, lookups: Lookups): void {
 }
 
 /** The file has a database, and no book, invariant or list that would show what is in it. */
-function reportUnreadDatabase({ actions, effects, books, always, database }: Spec, lookups: Lookups): void {
+function reportUnreadDatabase(spec: Spec, lookups: Lookups): void {
+  const { actions, effects, books, always } = spec;
+  const [database] = databasesOf(spec);
   const isListed = (effect: Effect) =>
     effect.routes.some(isLocal) || (effect.at === undefined && routeOf(effect, 'list') !== undefined);
   if (database === undefined || books.length + always.length > 0 || effects.some(isListed)) return;
   const remedy = actions.length > 0 ? '"books", or an invariant under "always"' : 'an effect with a "list"';
   const text = `nothing reads the database, so a row that is lost, doubled or wrong is not seen: add ${remedy}`;
-  lookups.miss(['database'], text, false);
+  lookups.miss(database.place, text, false);
 }

@@ -7,7 +7,7 @@ import { faultNamed, QUIRKS } from '../../harness/search/faults.ts';
 import { actionsBefore } from '../file/flows.ts';
 import { hasWorker, isRead, routeOf, type Spec } from '../file/spec.ts';
 import { stateOf } from '../history/counts.ts';
-import { type CallEvent, callsIn, isOwnCall, isToOwnStore, isUnclear, requestsFor } from '../history/events.ts';
+import { type CallEvent, callsIn, isFault, isInternal, isOwnCall, isUnclear, requestsFor } from '../history/events.ts';
 import { type History, inOrderOfBeginning, type Operation, snapshotAt, wasRefused } from '../history/history.ts';
 import { hasWritten } from '../history/statements.ts';
 import { endOf, timeOf } from '../history/time.ts';
@@ -24,9 +24,18 @@ export function isPromisedJob(operation: Operation, spec: Spec, history: History
   if (!hasWorker(spec) || operation.isPending !== true || operation.hasLateWebhooks) return false;
   const hasCompetitor = history.operations.some((other) => mayCompete(other, operation, spec));
   const hasFaultOutsideJob = callsIn(history.events).some(
-    (call) => call.fault !== null && !call.isOfWorker && !isToOwnStore(call),
+    (call) => call.fault !== null && !call.isOfWorker && !isInternal(call),
   );
-  return !history.hasClockJumped && !hasCompetitor && !hasFaultOutsideJob;
+  const mayHaveAborted = spec.isSystem && mayHaveAbortedSaga(operation, history);
+  return !history.hasClockJumped && !hasCompetitor && !hasFaultOutsideJob && !mayHaveAborted;
+}
+
+/** A saga may end in either way after a fault, if one of its calls to another service has failed, or if its books say so. */
+function mayHaveAbortedSaga({ order }: Operation, history: History): boolean {
+  const hasFailedCall = callsIn(history.events).some(({ sort, outcome }) => sort === 'call' && outcome !== 'ok');
+  const records = snapshotAt('end', history)?.records.filter((record) => record.order === order) ?? [];
+  const isBookedAsFailed = records.some(({ revertedItems = 0 }) => revertedItems > 0);
+  return history.events.some(isFault) && (hasFailedCall || isBookedAsFailed);
 }
 
 /** Whether the other operation may have cancelled the pending one, or have taken what it needs. */

@@ -117,7 +117,7 @@ export class Time {
     this.downtime = this.run.scheduler.holding(async (waiter) => {
       await this.run.killCaller(caller);
       hangUp();
-      await this.jump(`keeps the ${caller.name} down`, most, {}, waiter);
+      await this.jump(`keeps ${caller.title} down`, most, {}, waiter);
     });
     return this.downtime;
   }

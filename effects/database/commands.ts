@@ -37,6 +37,12 @@ export function shapeOfCommand(words: Words, scrubbed: (text: string) => string)
   return [name, ...shaped(count === '0' ? undefined : firstOfScript)].join(' ');
 }
 
+/** The command with its first key as it is. That tells the heartbeat `SET shop-1` from the work `SET 7f3a`, which has its shape. */
+export function exactNameOf([command = '', first, count, firstOfScript]: Words): string {
+  if (!/^(EVAL|FCALL)/.test(command)) return `${command} ${first}`;
+  return `EVAL ${count === '0' ? '' : firstOfScript}`;
+}
+
 /** The keys from which a blocking command takes an item; none for any other command. */
 export function keysAwaitedBy([command = '', ...rest]: Words): Words {
   if (/^(BRPOPLPUSH|BLMOVE)$/.test(command)) return rest.slice(0, 1);

@@ -7,6 +7,8 @@ import type { Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { asText, filledText, type Values } from '../../io/values.ts';
+import type { InstalledService } from '../file/spec.ts';
+import type { Entrance } from '../sandbox/topology.ts';
 import { branchStepOf, xidIn } from './branches.ts';
 import { Copy } from './copy.ts';
 import type { Guard, Link, Statement } from './engine.ts';
@@ -33,7 +35,6 @@ const SHARED_XID =
   'the program uses one xid in two databases, which the harness keeps on one server: give each branch a qualifier or a name of its own';
 
 export class Database extends Store {
-  readonly member = 'database';
   private readonly server: DatabaseServer;
   private readonly options: DatabaseOptions;
   private readonly names: StatementNames;
@@ -47,8 +48,8 @@ export class Database extends Store {
   private reader: Promise<{ readonly link: Link; readonly user: string }> | undefined;
   private refusal: string | undefined;
 
-  constructor(server: DatabaseServer, options: DatabaseOptions) {
-    super(options.isPruned);
+  constructor(service: InstalledService, server: DatabaseServer, options: DatabaseOptions) {
+    super(service, options.isPruned);
     this.server = server;
     this.options = options;
     this.names = new StatementNames(server.written.kind);
@@ -128,19 +129,19 @@ export class Database extends Store {
   protected async begin(host: Host): Promise<void> {
     const { server } = this;
     const account = await server.account();
-    const port = await this.listen(host.site, account.address, (near, far) => this.pass(near, far));
+    const entrance = this.listen(host, account.address, (near, far) => this.pass(near, far));
     const names = await server.copy(async (template) => {
-      await this.leadTo(template, port, host);
+      await this.leadTo(template, entrance, host);
       await this.setUp(host);
     });
     const [first = '', ...further] = names;
     this.copies = names.map((name) => new Copy(name, server.engine, account));
     this.further = further;
-    await this.leadTo(first, port, host);
+    await this.leadTo(first, entrance, host);
   }
 
   /** Makes this database the first, and gives the placeholders their values. */
-  private async leadTo(name: string, port: number, host: Host): Promise<void> {
+  private async leadTo(name: string, entrance: Entrance, host: Host): Promise<void> {
     const { user, password } = await this.server.login();
     /** A password such as `postgres` is the user's, and is hidden with the URL that has it. */
     if (!/^[a-z]*$/.test(password)) host.deployment.credentials.add(password);
@@ -148,16 +149,17 @@ export class Database extends Store {
       .filter((part) => part !== '')
       .map(encodeURIComponent)
       .join(':');
-    const url = `${this.server.engine.scheme}://${who}@127.0.0.1:${port}/${name}`;
-    for (const part of Object.entries({ url, host: '127.0.0.1', port, name, user, password })) this.parts.set(...part);
+    const url = `${this.server.engine.scheme}://${who}@${entrance.host}:${entrance.port}/${name}`;
+    for (const part of Object.entries({ url, ...entrance, name, user, password })) this.parts.set(...part);
     this.first = name;
   }
 
   private async setUp(host: Host): Promise<void> {
-    const { setup } = host.spec.database ?? {};
+    const { setup, name } = this.service;
+    const title = `setup of ${host.spec.isSystem ? name : 'the database'}`;
     this.isSettingUp = true;
     try {
-      if (setup !== undefined) await host.helper('setup of the database', setup, undefined, SETUP_PATIENCE);
+      if (setup !== undefined) await host.helper(title, setup, undefined, SETUP_PATIENCE);
     } catch (error) {
       if (this.refusal === undefined || !(error instanceof CouldNotRun)) throw error;
       throw new CouldNotRun(error.fault, `${this.refusal}. Then ${error.message}`);
@@ -181,6 +183,7 @@ export class Database extends Store {
       near,
       far: await this.secured(near, plain),
       guard: this.guard(),
+      user: this.server.userForEveryLogin,
       enter: (asked) => {
         database = this.further.includes(asked) ? asked : this.first;
         return database;

@@ -50,6 +50,8 @@ export interface Passage {
   readonly near: Socket;
   readonly far: Socket;
   readonly guard?: Guard | undefined;
+  /** A user without a password, as whom the program is logged in whatever login it gives. */
+  readonly user?: string | undefined;
   /** Told of the database that the program asks for. Returns the one that it gets. */
   enter(asked: string): string;
   deal(statement: Statement): Promise<unknown>;
@@ -70,7 +72,8 @@ export interface Engine {
   readonly port: number;
   /** Where packages put its programs if not on the PATH. */
   folders(): readonly string[];
-  start(premises: Premises): Promise<{ readonly server: Process; readonly account: Account }>;
+  /** With `isOpen`, the account needs no password. */
+  start(premises: Premises, isOpen?: boolean): Promise<{ readonly server: Process; readonly account: Account }>;
   /** Ends the server at once, but lets it give back what it has from the system. */
   readonly stopSignal: NodeJS.Signals;
   connect(account: Account, database: string | undefined): Promise<Link>;

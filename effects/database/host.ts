@@ -34,6 +34,8 @@ export interface Host {
   /** Statements are recorded although no faults are tried, as those of an earlier action are. */
   readonly isRecordingStatements: boolean;
   scrubbed(text: string): string;
+  /** It also puts the name of each value that a step has kept in its place, as `{cart}`. */
+  withNames(text: string): string;
   helper(name: string, command: string, values: undefined, patience: number): Promise<string>;
   /** A race may hold a statement there. */
   meet(arrival: Arrival): Promise<void>;
@@ -43,9 +45,10 @@ export interface Host {
     noticeCommit(fingerprint: string): void;
     isPollOfSender(place: string, senderOf: () => string | undefined): boolean;
     isKnownPoll(fingerprint: string): boolean;
-    /** The worker is running, and no job can have been queued yet. */
+    /** The services are running, and no job can have been queued yet. */
     readonly isLearningRoutine: boolean;
     learnRoutine(placeOrFingerprint: string): void;
+    noticeIdleWrite(placeOrFingerprint: string): void;
     isRoutine(placeOrFingerprint: string): boolean;
   };
   record(event: Event): void;
@@ -56,6 +59,8 @@ export interface Host {
 export interface Named {
   readonly call: string;
   readonly label: string;
+  /** What a system's routine knows it by, if that is more exact than `call`. */
+  readonly identity?: string;
   readonly kind: Kind;
   readonly tables: readonly string[];
   readonly databases?: readonly string[] | undefined;

@@ -19,6 +19,8 @@ const [IN_TRANSACTION, AUTOCOMMIT, MORE_RESULTS, HAS_CURSOR] = [1, 2, 8, 64];
 const [WITH_DATABASE, WITH_TLS] = [0x08, 0x0800];
 /** Capabilities that would hide the statements: compression and TLS; and zstd and query attributes. */
 const [HIDING_LOW, HIDING_HIGH] = [0x0020 | WITH_TLS, 0x0400 | 0x0800];
+/** In the third byte of the capabilities: the login names its method of authentication. */
+const WITH_METHOD = 0x08;
 const MAX_BODY = 0xffffff;
 /** The id by which a client of MariaDB executes the statement that it has just prepared. */
 const LATEST = 0xffffffff;
@@ -61,7 +63,7 @@ function withoutHiding(greeting: Buffer): Buffer {
 }
 
 /** The program's login, with the database that it gets in place of the one that it asks for. */
-function loginFor(enter: Passage['enter'], login: Buffer, isTls: boolean): Buffer {
+function loginFor(enter: Passage['enter'], login: Buffer, isTls: boolean, user?: string): Buffer {
   const proof = login.indexOf(0, 36) + 1;
   const from = afterNumber(login, proof) + (login[proof] === 252 ? login.readUInt16LE(proof + 1) : (login[proof] ?? 0));
   const flags = login[4] ?? 0;
@@ -74,7 +76,13 @@ function loginFor(enter: Passage['enter'], login: Buffer, isTls: boolean): Buffe
     login[6] ?? 0,
     high & ~(HIDING_HIGH >> 8),
   ];
-  return packet(isTls ? 2 : 1, head, login.subarray(8, from), `${database}\0`, login.subarray(to));
+  if (user === undefined)
+    return packet(isTls ? 2 : 1, head, login.subarray(8, from), `${database}\0`, login.subarray(to));
+  /** With another method, the server would ask the program for its password again. */
+  const namesMethod = ((login[6] ?? 0) & WITH_METHOD) !== 0;
+  const rest = namesMethod ? ['mysql_native_password', login.subarray(login.indexOf(0, to))] : [login.subarray(to)];
+  const emptyProof = [0];
+  return packet(1, head, login.subarray(8, 36), `${user}\0`, emptyProof, `${database}\0`, ...rest);
 }
 
 function changeFor(enter: Passage['enter'], change: Buffer): Buffer {
@@ -98,7 +106,7 @@ export async function askForTls(near: Socket, far: Socket): Promise<void> {
   far.write(packet(1, loginFor(() => '', login, true).subarray(4, 36)));
 }
 
-export function passMysql({ near, far, enter, guard, deal }: Passage): void {
+export function passMysql({ near, far, enter, user, guard, deal }: Passage): void {
   const prepared = new Map<number, string>();
   const isTls = 'encrypted' in far;
   let [isGreeted, isLoggedIn, isMuted, status] = [isTls, false, false, AUTOCOMMIT];
@@ -240,7 +248,7 @@ export function passMysql({ near, far, enter, guard, deal }: Passage): void {
     if (!isLoggedIn) guard?.loggedIn(textAt(message, 36));
     relay.inTurn(
       message.length,
-      isLoggedIn ? () => carryOut(message) : () => relay.toServer(loginFor(enter, message, isTls)),
+      isLoggedIn ? () => carryOut(message) : () => relay.toServer(loginFor(enter, message, isTls, user)),
     );
     isLoggedIn = true;
   });

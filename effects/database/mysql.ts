@@ -56,7 +56,8 @@ export const MYSQL: Engine = {
   scheme: 'mysql',
   port: 3306,
   folders: () => ['/usr/sbin', '/usr/libexec'],
-  async start({ folder, password, start, run }) {
+  async start({ folder, password: secret, start, run }, isOpen) {
+    const password = isOpen ? '' : secret;
     const [path, first] = [join(folder, 'socket'), join(folder, 'first.sql')];
     const common = ['--no-defaults', `--datadir=${join(folder, 'data')}`, ...SETTINGS];
     writeFileSync(first, `alter user root@localhost identified by '${password}';\n`);

@@ -53,14 +53,14 @@ export class StatementNames {
     const committedTables = kind === 'commit' ? tablesOf(shape, 'write').names : [];
     const isBareCommit = kind === 'commit' && committedTables.length === 0;
     const ownFingerprint = () => `${transaction.fingerprint(scrubbedShapeOf, routines)}${whereText}`;
-    const commit = { call: placeOfStatement('database', `commit of ${label}`), label: `commit of ${label}` };
+    const commit = { call: placeOfStatement('sql', `commit of ${label}`), label: `commit of ${label}` };
     /** A stored failure may name the commit of a `with` that only reads. */
     const isHeld = isCompound(shape, routines) || schedule.some(({ at }) => parsePoint(at).place === commit.call);
     const qualifiers = [...shape.matchAll(/([\w$-]+)`?\./g)].map(([, name]) => name);
     const reached = reachable.filter((name) => qualifiers.includes(name));
     const ownDatabases = further === undefined ? undefined : [further];
     return {
-      call: placeOfStatement('database', label),
+      call: placeOfStatement('sql', label),
       label,
       kind,
       tables: this.tables.get(label)?.names ?? committedTables,

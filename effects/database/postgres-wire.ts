@@ -69,13 +69,14 @@ function guarded(message: Buffer, guard: Passage['guard']): Buffer {
 }
 
 /** The program's first message, with the database that it gets in place of the one that it asks for. */
-function startupFor(enter: Passage['enter'], startup: Buffer, guard: Passage['guard']): Buffer {
+function startupFor(startup: Buffer, { enter, guard, user }: Passage): Buffer {
   const words = startup.toString('utf8', 8, startup.length - 2).split('\0');
   const parameter = (name: string) => words.findLast((_, index) => index % 2 === 1 && words[index - 1] === name);
   guard?.loggedIn(parameter('user') ?? '');
   const database = enter(parameter('database') ?? parameter('user') ?? '');
-  const others = words.filter((_, index) => words[index - (index % 2)] !== 'database');
-  const parameters = Buffer.from(`${[...others, 'database', database].join('\0')}\0\0`);
+  const replaced = { database, ...(user && { user }) };
+  const others = words.filter((_, index) => !Object.hasOwn(replaced, words[index - (index % 2)] ?? ''));
+  const parameters = Buffer.from(`${[...others, ...Object.entries(replaced).flat()].join('\0')}\0\0`);
   return framed('', Buffer.concat([startup.subarray(4, 8), parameters]));
 }
 
@@ -129,7 +130,8 @@ function blockAfter(block: Block, text: string, tag: string): Block {
   return block === 'none' ? 'implicit' : block;
 }
 
-export function passPostgres({ near, far, enter, guard, deal }: Passage): void {
+export function passPostgres(passage: Passage): void {
+  const { near, far, guard, deal } = passage;
   const prepared = new Map<string, string>();
   const portals = new Map<string, string>();
   let [isStarted, isCopying, key] = [false, false, ''];
@@ -190,7 +192,7 @@ export function passPostgres({ near, far, enter, guard, deal }: Passage): void {
     if (ASKS_FOR_ENCRYPTION.includes(code)) return void near.write('N');
     isStarted = true;
     if (code === CANCEL) relay.inTurn(0, () => cancelInOrder(far, message));
-    else far.write(startupFor(enter, message, guard));
+    else far.write(startupFor(message, passage));
   };
   /** The commit comes with the Sync. A Query has none, so it is put into a block. */
   const sendHeld = async (messages: readonly Buffer[], beforeCommit: () => Promise<void>) => {

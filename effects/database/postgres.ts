@@ -79,10 +79,10 @@ export const POSTGRES: Engine = {
     (attempt(() => readdirSync(DEBIAN)) ?? [])
       .sort((a, b) => Number(b) - Number(a))
       .map((version) => join(DEBIAN, version, 'bin')),
-  async start({ folder, password, start, run }) {
+  async start({ folder, password, start, run }, isOpen) {
     const [data, secret] = [join(folder, 'data'), join(folder, 'password')];
     writeFileSync(secret, password);
-    const access = ['--username=postgres', '--auth=scram-sha-256', `--pwfile=${secret}`];
+    const access = ['--username=postgres', `--auth=${isOpen ? 'trust' : 'scram-sha-256'}`, `--pwfile=${secret}`];
     await run('initdb', ['-D', data, ...access, '--no-sync', '--encoding=UTF8', '--locale=C']);
     const server = start('postgres', ['-D', data, '-k', folder, ...SETTINGS.flatMap((each) => ['-c', each])]);
     return { server, account: { address: { path: POSTGRES.socketAt(folder, PORT) }, user: 'postgres', password } };

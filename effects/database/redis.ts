@@ -4,12 +4,21 @@ import { connect, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Process } from '../../io/launch/process.ts';
+import type { InstalledService } from '../file/spec.ts';
 import type { CallEvent, StatementResponse } from '../history/events.ts';
 import { removesItem } from '../history/jobs.ts';
 import { placeOfStatement } from '../history/points.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
-import { answerOf, claimIn, keysAwaitedBy, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';
+import {
+  answerOf,
+  claimIn,
+  exactNameOf,
+  keysAwaitedBy,
+  kindOfCommands,
+  shapeOfCommand,
+  shapeOfKey,
+} from './commands.ts';
 import type { Host } from './host.ts';
 import { lastWords, premisesIn, START_MS } from './premises.ts';
 import { encoded, passRedis, type Request, type Words } from './redis-wire.ts';
@@ -22,7 +31,6 @@ const SETTINGS = ['--port', '0', '--save', '', '--enable-debug-command', 'local'
 const MAX_LEASE_MS = 15 * 60_000;
 
 export class Redis extends Store {
-  readonly member = 'redis';
   private readonly processes: Process[] = [];
   /** For each key that was set by NX, the start of an instance that knows that it has set it. */
   private readonly holders = new Map<string, { readonly caller: Instance; readonly incarnation: number } | undefined>();
@@ -35,8 +43,8 @@ export class Redis extends Store {
 
   private readonly clock: object | undefined;
 
-  constructor(clock?: object) {
-    super(true);
+  constructor(service: InstalledService, clock?: object) {
+    super(service, true);
     this.clock = clock;
   }
 
@@ -63,32 +71,40 @@ export class Redis extends Store {
     if (this.path !== '') removeFolder(dirname(dirname(this.path)));
   }
 
-  protected async begin({ site }: Host): Promise<void> {
-    const { folder, start } = premisesIn(dirname(site.folder), [], this.processes, this.clock);
+  protected async begin(host: Host): Promise<void> {
+    const { password = '' } = this.service;
+    const { folder, start } = premisesIn(dirname(host.site.folder), [], this.processes, this.clock);
     this.path = join(folder, 'socket');
-    const server = start('redis-server', ['--unixsocket', this.path, ...SETTINGS]);
+    const server = start('redis-server', ['--unixsocket', this.path, '--requirepass', password, ...SETTINGS]);
     if (!(await server.ready(() => this.carriesOut(['SELECT', '0']), START_MS)))
       throw new CouldNotRun(
         'harness',
         `Redis, which must be of version 7 or later, did not start: ${lastWords(server)}`,
       );
-    const port = await this.listen(site, { path: this.path }, async (near, far) => {
+    const entrance = this.listen(host, { path: this.path }, async (near, far) => {
       await this.drained(near);
       const arrived = (words: Words) => {
         if (this.busy.has(near) && kindOfCommands([words]) !== 'upkeep') this.busy.set(near, true);
       };
       passRedis({ near, far, arrived, deal: (request) => this.dealWith(request, near) });
     });
-    for (const part of Object.entries({ url: `redis://127.0.0.1:${port}`, host: '127.0.0.1', port }))
-      this.parts.set(...part);
+    const login = password === '' ? '' : `:${encodeURIComponent(password)}@`;
+    const url = `redis://${login}${entrance.host}:${entrance.port}`;
+    for (const part of Object.entries({ url, ...entrance })) this.parts.set(...part);
   }
 
   private async carriesOut(words: Words): Promise<boolean> {
     const socket = connect(this.path);
-    socket.write(encoded(words));
-    const [answer] = await once(socket, 'data').catch(() => []);
+    const succeeds = async (command: Words) => {
+      socket.write(encoded(command));
+      const [answer] = await once(socket, 'data').catch(() => []);
+      return String(answer).startsWith('+OK');
+    };
+    const { password } = this.service;
+    const isLoggedIn = !password || (await succeeds(['AUTH', Buffer.from(password).toString('latin1')]));
+    const isDone = isLoggedIn && (await succeeds(words));
     socket.destroy();
-    return String(answer).startsWith('+OK');
+    return isDone;
   }
 
   private async dealWith(request: Request, near: Socket): Promise<void> {
@@ -112,11 +128,12 @@ export class Redis extends Store {
     const event = await this.deal(
       { text, isInTransaction: false, send: sent, fail: failed },
       near,
-      ({ scrubbed, deployment }) => {
-        const shapes = commands.map((words) => shapeOfCommand(words, scrubbed));
+      ({ withNames, deployment }) => {
+        const shapes = commands.map((words) => shapeOfCommand(words, withNames));
         const label = nameOf(shapes.join('; '));
         return {
-          call: placeOfStatement(this.member, label),
+          call: placeOfStatement('redis', label),
+          identity: commands.map((words) => exactNameOf(words)).join('; '),
           label,
           kind,
           followsPop: this.poppers.has(deployment.callerOf(near).name),
@@ -138,7 +155,7 @@ export class Redis extends Store {
 
   /** A blocking command is no fault point, since it may have been sent long before. A report must still show that it took a job. */
   private recordIfJobTaken([words = []]: readonly Words[], response: StatementResponse, near: Socket): void {
-    const { host, member } = this;
+    const { host } = this;
     const isWatched = host !== undefined && (host.isTrying || host.phase !== undefined || host.isRecordingStatements);
     const keys = keysAwaitedBy(words);
     if (!isWatched || keys.length === 0 || response.kind !== 'value') return;
@@ -147,12 +164,12 @@ export class Redis extends Store {
     const tables = keys.map((key) => shapeOfKey(host.scrubbed(key)));
     /** Some libraries shuffle their queues, and add keys for priorities that cannot be printed. */
     const label = `${words[0]} ${tables.filter((key) => key !== '?').toSorted()[0] ?? '?'}`;
-    const event = host.path.eventOf({ caller, callee: member, label });
+    const event = host.path.eventOf({ caller, callee: this.service.name, label });
     if (removesItem(event)) this.poppers.add(event.from);
     host.record({
       ...event,
       isStatement: true,
-      access: { kind: 'write', tables, connection: near.remotePort, isInTransaction: false },
+      access: { isRedis: true, kind: 'write', tables, connection: near.remotePort, isInTransaction: false },
       outcome: 'ok',
       response,
       reply: response.text,
@@ -163,7 +180,7 @@ export class Redis extends Store {
 
   /** A key is a lock if the program removes it again in the run without faults. */
   private isLock(key: string): boolean {
-    const shape = shapeOfKey(this.host?.scrubbed(key) ?? key);
+    const shape = shapeOfKey(this.host?.withNames(key) ?? key);
     const removed = (call: string) => [...call.matchAll(/(?:\(|; )(?:DEL|UNLINK|GETDEL|EVAL \w+) ([^ ;)]+)/g)];
     return this.host?.root?.points.some(({ call }) => removed(call).some(([, each]) => each === shape)) === true;
   }

@@ -41,6 +41,7 @@ export class DatabaseServer {
   private readonly made = new Set<string>();
   private readonly processes: Process[] = [];
   private readonly clock: object | undefined;
+  private readonly isOpen: boolean;
   private copies = 0;
   private opened: Promise<{ readonly account: Account; readonly admin: Link }> | undefined;
   /** By `lacksRights` at the time when each was begun. */
@@ -51,9 +52,16 @@ export class DatabaseServer {
   private builtIn: readonly string[] = [];
   private turn: Promise<unknown> = Promise.resolve();
 
-  /** `parent`: the folder of the search, whose janitor also ends the server. */
-  constructor(written: WrittenDatabase, parent: string, clock?: object) {
+  /** Set once a server that takes any login has started. */
+  userForEveryLogin: string | undefined;
+
+  /**
+   * `parent`: the folder of the search, whose janitor also ends the server. `isOpen`: only contained programs can reach it, so it
+   * may take whatever login they have in their code.
+   */
+  constructor(written: WrittenDatabase, parent: string, clock?: object, isOpen = false) {
     this.clock = clock;
+    this.isOpen = isOpen;
     this.written = written;
     this.parent = parent;
     this.engine = ENGINES[written.kind];
@@ -208,7 +216,8 @@ export class DatabaseServer {
       }
     }
     this.premises = premisesIn(this.parent, engine.folders(), this.processes, this.clock);
-    const { server, account } = await engine.start(this.premises);
+    const { server, account } = await engine.start(this.premises, this.isOpen);
+    if (this.isOpen) this.userForEveryLogin = account.user;
     let admin: Link | undefined;
     await server.ready(async () => {
       admin = await engine.connect(account, undefined).catch(() => undefined);

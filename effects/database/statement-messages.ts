@@ -2,11 +2,10 @@
 import type { Socket } from 'node:net';
 import { preciseTime } from '../../io/clock.ts';
 import { WAITS } from '../clock/time.ts';
-import type { STORES } from '../file/flow-schema.ts';
-import { routeOf } from '../file/spec.ts';
-import type { CallEvent, StatementResponse } from '../history/events.ts';
+import { type InstalledService, routeOf } from '../file/spec.ts';
+import { type CallEvent, isToRedis, type StatementResponse } from '../history/events.ts';
 import { removesItem } from '../history/jobs.ts';
-import { parsePoint } from '../history/points.ts';
+import { onEdge, parsePoint } from '../history/points.ts';
 import { hasChangedRows } from '../history/statements.ts';
 import { unseen } from '../history/unseen.ts';
 import { countedEffectsOf, wordsOfQuery } from '../history/writers.ts';
@@ -18,7 +17,7 @@ import { faultsAt, isDurable, type StatementFault } from './statements.ts';
 
 export interface Passing {
   readonly host: Host;
-  readonly member: (typeof STORES)[number];
+  readonly service: InstalledService;
   /** Statements get only the faults that can make a difference. */
   readonly isPruned: boolean;
   readonly statement: Statement;
@@ -32,18 +31,20 @@ export async function passStatement(
   passing: Passing,
   nameIt: (host: Host) => Named | Promise<Named>,
 ): Promise<CallEvent | undefined> {
-  const { host, member, statement, near } = passing;
-  const isIgnored = host.spec[member]?.ignore?.some((part) => statement.text.includes(part)) === true;
-  if (host.isTrying && isIgnored) host.lookups.find([member]);
+  const { host, service, statement, near } = passing;
+  const isIgnored = service.ignore?.some((part) => statement.text.includes(part)) === true;
+  if (host.isTrying && isIgnored) host.lookups.find(service.place);
   const isRecorded = host.isTrying || host.phase !== undefined || host.isRecordingStatements;
-  const mayBeRoutine = host.polls.isLearningRoutine && host.deployment.callerOf(near).isWorker;
+  const mayBeRoutine = host.polls.isLearningRoutine && hasRoutine(host.deployment.callerOf(near), host);
   if (isIgnored || !(isRecorded || mayBeRoutine)) return void (await statement.send(true));
 
   const caller = host.deployment.callerOf(near);
-  const asSent = host.path.eventOf({ caller, callee: member, label: '' });
-  const named = await host.scheduler.holding(() => nameIt(host));
+  const asSent = host.path.eventOf({ caller, callee: service.name, label: '' });
+  const plain = await host.scheduler.holding(() => nameIt(host));
+  const named = host.spec.isSystem ? namedByEdge(plain, caller, service) : plain;
   const { label, kind, tables, databases, branch } = named;
   const access = {
+    ...(service.kind === 'redis' && { isRedis: true as const }),
     kind,
     tables,
     databases,
@@ -52,29 +53,54 @@ export async function passStatement(
     ...(branch && { branch }),
   };
   let event: CallEvent = { ...asSent, label, isStatement: true, access, outcome: 'ok' };
-  if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
+  if (host.isTrying && kind !== 'upkeep') host.lookups.find(service.place);
   if (isRecorded) event = (await host.path.pass(messageOf(passing, named, caller, event))) ?? event;
   else noteResponse(event, await statement.send(true));
   if (mayCommit(passing, named) && statement.hasEndedTransaction?.()) access.isInTransaction = false;
-  /** A worker may find its first job in the rows of the setup, and that work is no routine. */
-  if (mayBeRoutine && !hasChangedRows(event)) {
-    host.polls.learnRoutine(named.transaction ?? named.call);
-    Object.assign(event, { isRoutine: true });
-  }
+  if (mayBeRoutine) learnRoutine(host, named, event);
   if (hasChangedRows(event)) host.polls.noticeChange(named.call);
   return isRecorded ? event : undefined;
+}
+
+/** In a system, every service is left alone before the first request. In an older file only the worker is. */
+const hasRoutine = ({ isWorker }: Instance, { spec }: Host): boolean => isWorker || spec.isSystem;
+
+function namedByEdge(named: Named, { service: caller }: Instance, store: InstalledService): Named {
+  const { call, identity = call, transaction, commit } = named;
+  const withEdge = (name: string) => onEdge(caller.name, store.name, name);
+  return {
+    ...named,
+    call: withEdge(call),
+    identity: withEdge(identity),
+    ...(transaction && { transaction: withEdge(transaction) }),
+    ...(commit && { commit: { ...commit, call: withEdge(commit.call) } }),
+  };
+}
+
+const nameInRoutine = ({ spec }: Host, { transaction, identity, call }: Named): string =>
+  transaction ?? (spec.isSystem ? identity : undefined) ?? call;
+
+/** A service may find its first job in the rows of the setup, and that work is no routine. */
+function learnRoutine(host: Host, named: Named, event: CallEvent): void {
+  const name = nameInRoutine(host, named);
+  const mayHaveWritten = named.kind === 'commit' || (named.kind === 'write' && isToRedis(event));
+  if (host.spec.isSystem && (mayHaveWritten || hasChangedRows(event))) host.polls.noticeIdleWrite(name);
+  else if (!hasChangedRows(event)) {
+    host.polls.learnRoutine(name);
+    Object.assign(event, { isRoutine: true });
+  }
 }
 
 const mayCommit = ({ statement }: Passing, named: Named): boolean =>
   named.mayCommit === true && statement.hasEndedTransaction !== undefined;
 
 function messageOf(passing: Passing, named: Named, caller: Instance, facts: CallEvent): Message {
-  const { host, member, statement, near } = passing;
+  const { host, service, statement, near } = passing;
   const { call: place, label, kind, commit } = named;
   const arrival: Arrival = { caller, place, label, isWrite: kind !== 'read', isGone: () => !near.readable };
   const isPollOfSender = () =>
     (kind === 'read' || kind === 'write') && host.polls.isPollOfSender(place, () => host.deployment.senderOf(near));
-  const isRoutine = caller.isWorker ? isWorkerRoutine(host, named) : isPollOfSender();
+  const isRoutine = hasRoutine(caller, host) ? isOfRoutine(host, named) : isPollOfSender();
   /** A stored failure may name a statement that the search leaves out, such as `XA START`. */
   const isLeftOut = kind === 'upkeep' && !host.schedule.some(({ at }) => parsePoint(at).place === place);
   const isPoint = !isCommitOfPoll(host, named) && !isRoutine && !isLeftOut;
@@ -86,7 +112,7 @@ function messageOf(passing: Passing, named: Named, caller: Instance, facts: Call
     if (event.fault === null && (!isRoutine || named.transaction !== undefined)) noticeRepeat(host, named);
     const mayMeetBeforeCommit =
       commit !== undefined && event.fault === null && !statement.isInTransaction && !isRoutine;
-    if (mayMeetBeforeCommit && host.isTrying && host.spec.database?.kind === 'mysql')
+    if (mayMeetBeforeCommit && host.isTrying && service.kind === 'mysql')
       host.unseen.push(unseen('unheld-statement', { statement: label }));
     const beforeCommit = mayMeetBeforeCommit
       ? () => host.meet({ ...arrival, place: commit.call, label: commit.label, isWrite: true })
@@ -95,11 +121,11 @@ function messageOf(passing: Passing, named: Named, caller: Instance, facts: Call
   };
   return {
     ...arrival,
-    callee: member,
+    callee: service.name,
     mayBeHeld: isPoint,
     ...(isPoint && isWatched && { waits }),
     admit: () => ({
-      faults: faultsFor(passing, named, caller.isWorker),
+      faults: faultsFor(passing, named, facts.isOfWorker === true, caller.isWorker),
       isSpared: !isPoint || near.destroyed,
       facts: { ...facts, ...(isRoutine && { isRoutine }) },
       open,
@@ -136,7 +162,7 @@ function transportOf(
 
 function noteResponse(event: CallEvent, response: StatementResponse): void {
   const isLost = event.fault !== null;
-  const server = event.to === 'redis' ? 'Redis' : 'the database';
+  const server = isToRedis(event) ? 'Redis' : 'the database';
   event.response = isLost
     ? { ...response, kind: 'lost', ...(response.kind === 'error' && { wasError: true }) }
     : response;
@@ -153,23 +179,24 @@ function noticeRepeat({ polls }: Host, { call, commit, transaction }: Named): vo
 }
 
 /** A stored failure may name a statement of the worker's routine, which then stays a fault point. */
-function isWorkerRoutine({ polls, schedule, root }: Host, { call, transaction }: Named): boolean {
+function isOfRoutine(host: Host, named: Named): boolean {
+  const { polls, schedule, root } = host;
   const isStored = schedule.some(
-    ({ at }) => parsePoint(at).place === call && !root?.points.some(({ id }) => id === at),
+    ({ at }) => parsePoint(at).place === named.call && !root?.points.some(({ id }) => id === at),
   );
-  return polls.isRoutine(transaction ?? call) && !(isStored && schedule.length === 1);
+  return polls.isRoutine(nameInRoutine(host, named)) && !(isStored && schedule.length === 1);
 }
 
-function faultsFor(passing: Passing, named: Named, isOfWorker: boolean): readonly StatementFault[] {
-  const { host, member, statement, isPruned } = passing;
+function faultsFor(passing: Passing, named: Named, isOfJob: boolean, isOfWorker: boolean): readonly StatementFault[] {
+  const { host, service, statement, isPruned } = passing;
   const kind = mayCommit(passing, named) ? 'commit' : named.kind;
   /** A stored failure may name a fault that pruning leaves out. */
   const isScheduled = (name: StatementFault) =>
     host.schedule.some(({ at, fault }) => fault === name && parsePoint(at).place === named.call);
   /** In Redis, most commands of a worker are the bookkeeping of its library. */
-  const isBookkeeping = isOfWorker && member === 'redis' && !writesRecord(host, named);
+  const isBookkeeping = isOfWorker && service.kind === 'redis' && !writesRecord(host, named);
   /** The statement that takes a job is the worker's routine, and gets no kill after it. So a worker is also killed before its writes. */
-  const isKilledBefore = isOfWorker && !isBookkeeping && isDurable(kind, statement.isInTransaction);
+  const isKilledBefore = isOfJob && !isBookkeeping && isDurable(kind, statement.isInTransaction);
   const faults = new Set([
     ...faultsAt(kind, statement.isInTransaction, isPruned),
     ...faultsAt(kind, statement.isInTransaction, false).filter(isScheduled),

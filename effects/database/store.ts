@@ -1,16 +1,29 @@
 /** What a database and Redis have in common: a port of the harness, through which each statement of the program passes. */
-import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import type { STORES } from '../file/flow-schema.ts';
+import type { InstalledService } from '../file/spec.ts';
 import type { CallEvent } from '../history/events.ts';
-import type { Site } from '../sandbox/site.ts';
+import type { Entrance } from '../sandbox/topology.ts';
 import type { Account, Statement } from './engine.ts';
 import type { Host, Named } from './host.ts';
 import { passStatement } from './statement-messages.ts';
 
-export abstract class Store {
-  /** Its member in the file, which also begins its placeholders and is its name in a report. */
-  abstract readonly member: (typeof STORES)[number];
+/** A store or a broker, as one deployment has it. */
+export interface InstalledServer {
+  readonly service: InstalledService;
+  /** Its `url`, or a part of that such as `port`. */
+  value(part: string): unknown;
+  /** Notes its contents when the program is ready for the first time, since that may have added some. */
+  keep(): Promise<void>;
+  /** Puts those contents back. False if that cannot be done, for example while the program holds a lock. */
+  restore(): Promise<boolean>;
+  /** Whether a message waits for another one. */
+  isBlocked(): Promise<boolean>;
+  close(): Promise<void>;
+}
+
+export abstract class Store implements InstalledServer {
+  readonly service: InstalledService;
   /** The run that it serves, or has served last. */
   protected host: Host | undefined;
   protected readonly parts = new Map<string, unknown>();
@@ -19,47 +32,47 @@ export abstract class Store {
   /** The socket to the server for each socket to the program. */
   private readonly sockets = new Map<Socket, Socket>();
   private opening: Promise<void> | undefined;
-  private listener: Server | undefined;
+  private isListening = false;
 
-  constructor(isPruned: boolean) {
+  constructor(service: InstalledService, isPruned: boolean) {
+    this.service = service;
     this.isPruned = isPruned;
   }
 
-  /** Notes its contents when the program is ready for the first time, since that may have added some. */
   abstract keep(): Promise<void>;
-  /** Puts those contents back. False if that cannot be done, for example while the program holds a lock. */
   abstract restore(): Promise<boolean>;
-  /** Whether a statement waits for another one. */
   abstract isBlocked(): Promise<boolean>;
   protected abstract begin(host: Host): Promise<void>;
 
-  /** Its URL or a part of that, by a placeholder such as `database.port`. */
-  value(name: string): unknown {
-    return this.parts.get(name.slice(this.member.length + 1));
+  value(part: string): unknown {
+    return this.parts.get(part);
   }
 
   open(host: Host): Promise<void> {
     this.host = host;
-    this.opening ??= this.begin(host).then(() =>
-      host.lookups.miss(
-        [this.member],
-        `the program neither read nor wrote this ${this.member} while it was tested`,
-        true,
-      ),
-    );
+    const { name, place } = this.service;
+    /** A system may have a store that its actions do not need. */
+    const [what, isDecisive] = host.spec.isSystem ? [name, false] : [`this ${name}`, true];
+    const unused = `the program neither read nor wrote ${what} while it was tested`;
+    this.opening ??= this.begin(host).then(() => host.lookups.miss(place, unused, isDecisive));
     return this.opening;
   }
 
   async close(): Promise<void> {
     /** The first run may be ended while the server starts. The search then ends the server. */
-    if (this.listener !== undefined) await this.opening?.catch(() => {});
-    this.listener?.close();
+    if (this.isListening) await this.opening?.catch(() => {});
+    this.host?.site.topology.accept(this.service.name, undefined);
     this.hangUp();
   }
 
-  /** Returns the port. `near` leads to the program, and `far` to the server. */
-  protected async listen(site: Site, address: Account['address'], pass: (near: Socket, far: Socket) => Promise<void>) {
-    this.listener = (await site.network.listen(0)).unref().on('connection', (near) => {
+  /** Returns where the program reaches it. `near` leads to the program, and `far` to the server. */
+  protected listen(
+    { site: { topology } }: Host,
+    address: Account['address'],
+    pass: (near: Socket, far: Socket) => Promise<void>,
+  ): Entrance {
+    this.isListening = true;
+    topology.accept(this.service.name, (near) => {
       const far = connect(address);
       near.allowHalfOpen = true;
       this.sockets.set(near, far);
@@ -73,12 +86,14 @@ export abstract class Store {
       };
       far.once('error', fail).once('connect', () => pass(near, far.off('error', fail)).catch(fail));
     });
-    return (this.listener.address() as AddressInfo).port;
+    return topology.entranceOf(this.service.name);
   }
 
   /** The program is not to blame for what follows. */
   protected unreachable(error: unknown): void {
-    this.host?.refuse(new CouldNotRun('adapter', `the ${this.member} cannot be reached: ${Object(error).message}`));
+    this.host?.refuse(
+      new CouldNotRun('adapter', `the ${this.service.name} cannot be reached: ${Object(error).message}`),
+    );
   }
 
   /** Waits until the server has dealt with all that came on connections which the program has closed, of those `before` one. */
@@ -99,8 +114,8 @@ export abstract class Store {
     near: Socket,
     named: (host: Host) => Named | Promise<Named>,
   ): Promise<CallEvent | undefined> {
-    const { host, member, isPruned } = this;
+    const { host, service, isPruned } = this;
     if (host === undefined) return void (await statement.send(true));
-    return passStatement({ host, member, isPruned, statement, near, hangUp: () => this.hangUp([near]) }, named);
+    return passStatement({ host, service, isPruned, statement, near, hangUp: () => this.hangUp([near]) }, named);
   }
 }

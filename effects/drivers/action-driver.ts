@@ -63,7 +63,12 @@ export class ActionDriver implements Driver {
   }
 
   subjectOf(call: Call, caller?: Instance): string {
-    return this.clients.subjectOf(call, caller?.isWorker === true);
+    return this.clients.subjectOf(call, caller?.isWorker === true || this.isInSaga);
+  }
+
+  /** After the responses, any service of a system may be working for any order. */
+  private get isInSaga(): boolean {
+    return this.context.spec.isSystem && this.context.phase === 'background';
   }
 
   sight(record: Effect): Promise<Sighting['values']> {
@@ -85,7 +90,9 @@ export class ActionDriver implements Driver {
     });
     await deliverLateCalls(context);
     await recover(context);
-    this.snapshots.push(await this.snapshot('end'));
+    const last = await this.snapshot('end');
+    this.snapshots.push(last);
+    this.records.lookUpSums(last);
     await context.tracer?.look();
     const outcomes = clients.attempts.map((attempt) => attempt.outcomes);
     return {
@@ -150,7 +157,7 @@ export class ActionDriver implements Driver {
   /**
    * Waits for what a worker, or the server itself, does after the last response. Those calls become fault points too. But if a
    * server without a worker makes no effect then, they are only its housekeeping, and are marked as `spared`. What a
-   * transaction of SQLite makes cannot be told, so it keeps its faults.
+   * transaction of SQLite makes cannot be told, so it keeps its faults, and so does all that a system sends beside its routine.
    */
   private async watchBackgroundWork(): Promise<void> {
     const { context, session } = this;
@@ -176,7 +183,7 @@ export class ActionDriver implements Driver {
       /** A rival may have met a late job. */
       await faults.within(null, () => this.finishMeeting());
     }
-    if (!hasWorker(context.spec) && !this.hasMadeEffectSince(respondedAt))
+    if (!hasWorker(context.spec) && !context.spec.isSystem && !this.hasMadeEffectSince(respondedAt))
       this.spared = [...beforeDowntime, ...points.slice(firstPointOfHorizon)]
         .map(({ id }) => id)
         .filter((id) => !isAtTransaction(id));
@@ -277,7 +284,7 @@ export class ActionDriver implements Driver {
   private async violationsNow(): Promise<readonly Violation[]> {
     const { context } = this;
     const recorded = await this.recordedWithReading();
-    return check(context.spec, context.history(recorded, await context.database?.hasPrepared())).violations;
+    return check(context.spec, context.history(recorded, await context.deployment.hasPrepared())).violations;
   }
 
   private async recordedWithReading(): Promise<ClientHistory> {

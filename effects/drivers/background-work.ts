@@ -75,6 +75,15 @@ export class BackgroundWork {
     await settle(context);
   }
 
+  /** A step of `given` may begin a saga of its own, as when a new customer gets an account at another service. */
+  async awaitSteps(): Promise<void> {
+    const { spec, scheduler, deployment } = this.context;
+    if (!spec.isSystem || spec.given.length === 0) return;
+    const mayGoOnLater = scheduler.isVirtual && deployment.routine.size > 0;
+    const calmMs = mayGoOnLater ? repairTimeOf(spec) : spec.limits.settleMs;
+    await this.advance({ calmMs, mostMs: nearHorizonOf(spec) });
+  }
+
   /** The client's long pause before a retry. */
   async letTimePass(ms: number): Promise<void> {
     const { context, observer } = this;
@@ -147,7 +156,8 @@ export class BackgroundWork {
       hasWorker(spec) &&
       isQueued(context.history(observer.recorded())) &&
       firstJobCallIn(events) === undefined;
-    const awaitsFault = () => hasWorker(spec) && faults.injectedCount === 0 && schedule.length > 0;
+    const mayWorkLater = hasWorker(spec) || spec.isSystem;
+    const awaitsFault = () => mayWorkLater && faults.injectedCount === 0 && schedule.length > 0;
     if (!this.hasWaitedInVain && (awaitsFirstJob() || awaitsFault())) {
       await this.advance({
         mostMs: Math.max(repairMs, runMs),
@@ -159,10 +169,15 @@ export class BackgroundWork {
     if (this.hasWaitedInVain) return;
     if (hasFaultAtWorker(events) || background().some(({ fault }) => fault !== null))
       await this.advance({ mostMs: repairMs, atRest });
+    else if (spec.isSystem && context.root?.hasBackground === true) {
+      /** A sum is balanced before its saga has begun too, so that gets twice the time that it took to begin without faults. */
+      const calmMs = spec.limits.settleMs + 2 * (context.root.jobTimes?.pickupMs ?? 0);
+      await this.advance({ mostMs: repairMs, calmMs, atRest });
+    }
     /** Any server may have a timer that has not fired yet. Only after a power cut is a missing write taken for lost at once. */
     const mayHaveTimer = spec.server !== undefined && context.deployment.machine === undefined;
     if (mayHaveTimer) await this.awaitEndOf(isUnfinished, () => this.patienceMs);
-    const mayRepair = hasWorker(spec) || background().some(({ isStatement }) => !isStatement);
+    const mayRepair = mayWorkLater || background().some(({ isStatement }) => !isStatement);
     if (mayRepair && !this.hasWaitedInVain) await this.awaitEndOf(isUnmended, () => repairMs);
   }
 
@@ -209,12 +224,13 @@ export class BackgroundWork {
   private async isBehind(isAwaited: (violation: Violation) => boolean): Promise<boolean> {
     const { context, observer } = this;
     if (observer.isKeepingBack()) return false;
-    const reading = await readMidway(context, observer);
+    const awaitsSums = isAwaited === isUnmended && context.spec.always.some(({ terms }) => terms !== undefined);
+    const reading = await readMidway(context, observer, awaitsSums ? 'end' : 'idle');
     if (reading instanceof CouldNotRun) return !violationsWithoutRecords(context, observer).some(isFinal);
     observer.keep({ ...reading, moment: 'before-clock' });
     /** Without a worker, `pending` promises nothing after a fault. Until then it does, since nothing else can stop the work. */
     const countsPendingAsDone = !hasWorker(context.spec) && context.faults.injectedCount === 0;
-    const hasPrepared = (await context.database?.hasPrepared()) === true;
+    const hasPrepared = await context.deployment.hasPrepared();
     const violations = violationsAt(reading, context, observer, { countsPendingAsDone, hasPrepared });
     return violations.some(isAwaited) && !violations.some(isFinal);
   }

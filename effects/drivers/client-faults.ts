@@ -141,6 +141,8 @@ interface ClientAct {
 
 const always = (): boolean => true;
 const canKill = ({ session }: Step): boolean => session.canKill;
+const addresseesOf = ({ session, order, verb }: Step) =>
+  session.context.deployment.replicasOf(routeOf(order.effect, verb)?.at);
 const hasKey = ({ session }: Step): boolean => session.context.spec.key !== undefined;
 const isLaterStepWithKey = (step: Step): boolean => hasKey(step) && !isFirst(step.verb);
 /** The step is a commit or an abort, and the resource has the other of the two as well. */
@@ -239,10 +241,10 @@ const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
     }),
   },
   'kill-during': {
-    applies: canKill,
+    applies: (step) => canKill(step) && addresseesOf(step).every(({ service }) => service.hasFaults),
     async act(step) {
       const { context } = step.session;
-      await sendAndInterrupt(step, () => context.killCaller());
+      await sendAndInterrupt(step, () => Promise.all(addresseesOf(step).map((each) => context.killCaller(each))));
       await context.until(context.provider.idle());
     },
   },

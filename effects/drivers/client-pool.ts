@@ -127,6 +127,7 @@ export class ClientPool {
       if (!(await isPossible(this.takeSteps(other)))) this.customers.pop();
     }
     await this.session.deliveries.flush();
+    await this.session.background.awaitSteps();
     await this.records.readStart(this.customers);
     return this.customers[1];
   }

@@ -12,7 +12,7 @@ import { connect as connectSecurely } from 'node:tls';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { jsonText } from '../../io/exact-json.ts';
 import { filled, filledText, isObject, jsonIn, placeholdersIn, type Values, withField } from '../../io/values.ts';
-import { keptNamesOf, type Route, type ServerSpec } from '../file/spec.ts';
+import { keptNamesOf, type Route, type ServerSpec, serverAt } from '../file/spec.ts';
 import { signed } from '../provider/webhooks.ts';
 import type { Program } from '../sandbox/program.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
@@ -43,6 +43,15 @@ export interface Message {
   readonly key: string | null;
   /** Those of the request and of its customer. */
   readonly headers?: Readonly<Record<string, string>>;
+  /** By default the supervisor chooses a replica of the route's service. */
+  readonly receiver?: Receiver;
+}
+
+/** An instance, or a mock. */
+export interface Receiver {
+  readonly host: { readonly port: number };
+  /** Undefined if nothing listens. */
+  connect(): Promise<Socket | undefined>;
 }
 
 export interface Client {
@@ -108,13 +117,14 @@ function encodedBody(payload: unknown): Body | undefined {
 export class HttpPort {
   private readonly context: RunContext;
   private readonly server: ServerSpec;
+  private readonly receiver: Receiver;
   private readonly url: URL;
 
-  constructor(context: RunContext, server: ServerSpec) {
+  constructor(context: RunContext, server: ServerSpec, receiver: Receiver = context.deployment.front) {
     this.context = context;
     this.server = server;
-    const port = () => (typeof server.port === 'number' ? server.port : context.site.programPort);
-    this.url = new URL(server.url ?? `http://localhost:${port()}`);
+    this.receiver = receiver;
+    this.url = new URL(server.url ?? `http://localhost:${receiver.host.port}`);
   }
 
   /**
@@ -225,13 +235,13 @@ export class HttpPort {
    * sandbox.
    */
   private async socket(): Promise<Socket | undefined> {
+    if (this.server.url === undefined) return this.receiver.connect();
     const { protocol, hostname, port } = this.url;
     /** A URL has an IPv6 address in brackets. */
     const host = hostname.replace(/^\[|\]$/g, '');
     try {
       let socket: Socket;
-      if (this.server.url === undefined) socket = await this.context.site.network.connect(Number(port || 80));
-      else if (protocol === 'https:') {
+      if (protocol === 'https:') {
         socket = connectSecurely({
           host,
           port: Number(port || 443),
@@ -266,14 +276,16 @@ function bodyOf({ form, graphql }: Route, payload: unknown): unknown {
   return graphql === undefined ? payload : { query: graphql, variables: payload };
 }
 
-export function httpClient(context: RunContext, server: ServerSpec): Client {
-  const port = new HttpPort(context, server);
+/** `first` is the server that gets the requests without `at`. */
+export function httpClient(context: RunContext, first: ServerSpec): Client {
   return {
     isMcp: false,
-    open: () => port.ready(context.target),
+    open: () => new HttpPort(context, first).ready(context.target),
     prepare(message) {
       const [payload, headers] = keyed(context.spec.key, message);
-      const { route } = message;
+      const { route, receiver = context.supervisor.replicaOf(route.at) } = message;
+      const server = route.at === undefined ? first : serverAt(route.at, context.spec);
+      const port = new HttpPort(context, server, receiver);
       const signing = route.form === undefined ? server.sign : undefined;
       const signedBody = signed(context.spec, signing, bodyOf(route, payload), context.now());
       return port.prepare(route.method, pathOf(message), { ...headers, ...signedBody.headers }, signedBody.json);

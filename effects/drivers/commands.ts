@@ -7,11 +7,13 @@ import { watchJob } from '../clock/jobs.ts';
 import { type Answer, type ClientOf, type Message, NO_ANSWER, type Sending } from './client.ts';
 import type { RunContext } from './run-context.ts';
 
-function startCommand(context: RunContext, command: string, { values }: Message): Sending {
+function startCommand(context: RunContext, command: string, { route, values }: Message): Sending {
   /** If the command is a scheduled job, the report warns when it never changes anything. */
   const stopWatchingJob = watchJob(context, command);
-  const program = context.start(command, context.spec.server?.env ?? {}, values);
-  context.deployment.front.commands.push(program);
+  const instance = context.supervisor.replicaOf(route.at);
+  const variables = context.spec.isSystem ? instance.service.env : context.spec.server?.env;
+  const program = context.start(command, variables ?? {}, values, { instance });
+  instance.commands.push(program);
   program.process.child.stdin?.end();
   const answer = program.exited.then(({ code }): Answer => {
     stopWatchingJob();

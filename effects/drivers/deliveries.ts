@@ -19,6 +19,7 @@ import type { News } from '../provider/ledger.ts';
 import type { WebhookEvent } from '../provider/presets/preset.ts';
 import type { Outbox } from '../provider/provider.ts';
 import { eventsOf, signed, signingOf } from '../provider/webhooks.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import { HttpPort } from './client.ts';
 import type { RunContext } from './run-context.ts';
 import { holdForRival, pauseClient, settle } from './short-waits.ts';
@@ -31,6 +32,7 @@ interface Webhook extends WebhookEvent {
   fault: DeliveryFaultName | undefined;
   /** `flush` leaves it in the queue. */
   isHeldBack: boolean;
+  receiver?: Instance;
   lastDelivery?: CallEvent;
   /** The fault `time-passes`: time passes before its delivery (`a slow delivery`), or before a second one (`a late repeat`). */
   wait: Wait | undefined;
@@ -245,7 +247,7 @@ export class Deliveries implements Outbox {
     } else this.open = webhook;
     const isAcknowledged = (await context.until(Promise.all(sends.map((send) => send())))).includes(true);
     this.open = undefined;
-    if (fault === 'kill-after-ack' || fault === 'kill-before-ack') await context.killCaller();
+    if (fault === 'kill-after-ack' || fault === 'kill-before-ack') await context.killCaller(webhook.receiver);
     this.overlap = undefined;
     context.provider.endOutages();
     webhook.isHeldBack = true;
@@ -264,10 +266,13 @@ export class Deliveries implements Outbox {
     const [method = '', path = ''] = service.webhook?.to.split(' ') ?? [];
     const { json, headers } = signed(context.spec, signingOf(service), webhook.json, context.now());
     /** The file's headers for the server are the client's, and a provider does not send them. */
-    const port = new HttpPort(context, { ...context.spec.server, headers: {} });
+    const receiver = context.supervisor.replicaOf(service.webhook?.at);
+    webhook.receiver = receiver;
+    const port = new HttpPort(context, { ...context.spec.server, headers: {} }, receiver);
     const send = await port.prepare(method, path, headers, json);
     return async () => {
-      const event = eventOf(webhook, fault, context.deployment.front.incarnation);
+      const event = eventOf(webhook, fault, receiver.incarnation);
+      if (context.spec.isSystem) event.receiver = receiver.name;
       webhook.lastDelivery = event;
       context.record(event);
       context.watchdog.watch(`the ${event.label}`);

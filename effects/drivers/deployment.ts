@@ -1,9 +1,9 @@
 /**
- * A *deployment* is one installation of the program: its folder, its database and Redis, and its processes. It lives at a *site*,
+ * A *deployment* is one installation of the program: its folder, its stores, and its processes. It lives at a *site*,
  * which has the network and the ports of the providers. Starting a server is slow, so a deployment may be reused for the next run.
  * This class holds whatever outlives a run, and knows whether reuse is still safe.
  */
-import { mkdtempSync } from 'node:fs';
+import { mkdirSync, mkdtempSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import type { Machine } from '../../harness/power/machine.ts';
@@ -11,10 +11,12 @@ import { killFound, pidsFrom } from '../../io/launch/tree.ts';
 import type { SqliteWatch } from '../../io/power/sqlite-watch.ts';
 import type { Followers } from '../clock/followers.ts';
 import { isComputing } from '../clock/threads.ts';
-import type { Database } from '../database/database.ts';
-import type { Store } from '../database/store.ts';
+import { Database } from '../database/database.ts';
+import type { InstalledServer } from '../database/store.ts';
+import type { Host } from '../edges/host.ts';
+import { ServiceEdge } from '../edges/service-edge.ts';
 import { DAY } from '../file/lengths.ts';
-import type { OwnService, Spec } from '../file/spec.ts';
+import { instanceNamesOf, type Spec } from '../file/spec.ts';
 import type { RawRequest } from '../provider/request.ts';
 import { CAN_TELL_CALLERS, hasConnection, senderAmong } from '../sandbox/callers.ts';
 import { Instance } from '../sandbox/instance.ts';
@@ -26,12 +28,14 @@ import { Credentials } from './credentials.ts';
 /** Every run under the clock moves it further ahead. Beyond this, a new deployment is started. */
 const MAX_CLOCK_OFFSET_MS = 100 * DAY;
 
+export type OpenableServer = InstalledServer & { open(host: Host): Promise<void> };
+
 export class Deployment {
   readonly site: Site;
   readonly dir: string;
-  readonly database: Database | undefined;
-  /** Redis and the database, if the file has them. The setup of the database may need both. */
-  readonly stores: readonly Store[];
+  /** With the brokers. */
+  readonly stores: readonly OpenableServer[];
+  readonly databases: readonly Database[];
   /** The processes that follow its virtual clock; undefined in real time. */
   readonly followers: Followers | undefined;
   /** One for the whole search. Once the program was seen never to rest, its use of the processor says nothing. */
@@ -41,8 +45,8 @@ export class Deployment {
   readonly credentials = new Credentials();
   /** Every command that was started here. */
   readonly programs: Program[] = [];
-  /** The servers and workers among them, which should run until the harness ends them. */
-  readonly lasting = new Map<Program, OwnService['kind']>();
+  /** The servers and workers among them, which should run until the harness ends them, each with its name in a warning. */
+  readonly lasting = new Map<Program, string>();
   /** Those that are not under test, such as a `list`, or a service without faults. */
   readonly bystanders: Program[] = [];
   readonly instances: readonly Instance[];
@@ -52,7 +56,7 @@ export class Deployment {
   private readonly callers = new WeakMap<Socket, Instance>();
   private readonly senders = new WeakMap<Socket, string | undefined>();
   private readonly bystanderConnections = new WeakMap<Socket, boolean>();
-  /** The statements and transactions that the worker has sent before any job was queued. */
+  /** The statements and transactions that the worker, or any service of a system, has sent before the first request. */
   readonly routine = new Set<string>();
 
   /** The program has worked for one run after that run's end. Its runs may be mixed up, so it must not be reused. */
@@ -65,24 +69,25 @@ export class Deployment {
   isStarting = false;
   /** The nonces of earlier runs. Each name and id of a run contains its nonce. */
   private readonly nonces: string[] = [];
+  private readonly firstOffset: number;
+  private edges: readonly ServiceEdge[] | undefined;
 
   constructor(
-    [first, ...further]: Spec['ownServices'],
+    spec: Spec,
     site: Site,
-    database: Database | undefined,
-    redis: Store | undefined,
+    stores: readonly OpenableServer[],
     followers: Followers | undefined,
     processor: Deployment['processor'],
   ) {
-    const spares = further.filter(({ replicas }) => replicas > 1).map((service) => new Instance(service, true));
-    this.front = new Instance(first);
-    this.instances = [this.front, ...further.map((service) => new Instance(service)), ...spares];
     this.processor = processor;
     this.followers = followers;
+    this.firstOffset = this.offset;
     this.site = site;
-    this.database = database;
-    this.stores = [redis ?? [], database ?? []].flat();
+    this.stores = stores;
+    this.databases = stores.filter((store) => store instanceof Database);
     this.dir = mkdtempSync(join(site.folder, 'run-'));
+    this.instances = spec.isSystem ? this.instancesOfSystem(spec) : this.instancesOfProgram(spec);
+    this.front = this.instances[0] as Instance;
   }
 
   /** How far its clock is ahead, in ms. */
@@ -92,7 +97,7 @@ export class Deployment {
 
   /** Whether it can serve another run: its instances are up, and no earlier run has left a mark. */
   get isServing(): boolean {
-    if (this.offset > MAX_CLOCK_OFFSET_MS) return false;
+    if (this.offset - this.firstOffset > MAX_CLOCK_OFFSET_MS) return false;
     const isAsAtStart = ({ isSpare, program, isRunning }: Instance) => (isSpare ? program === undefined : isRunning);
     return !this.isMixed && this.instances.every(isAsAtStart);
   }
@@ -101,11 +106,38 @@ export class Deployment {
     return this.instances.filter(({ isWorker }) => isWorker);
   }
 
+  /** Those of the service with this name, or else of the first one. */
+  replicasOf(name: string = this.front.service.name): readonly Instance[] {
+    return this.instances.filter(({ service, isSpare }) => service.name === name && !isSpare);
+  }
+
+  /** The database of this name, or else the first one. */
+  databaseAt(name: string | undefined): Database | undefined {
+    return this.databases.find(({ service }) => service.name === name) ?? this.databases[0];
+  }
+
+  /** Whether some database has a prepared transaction that nobody has decided. */
+  async hasPrepared(): Promise<boolean> {
+    return (await Promise.all(this.databases.map((database) => database.hasPrepared()))).includes(true);
+  }
+
+  /** From now on, the calls between the services of a system belong to this run. */
+  openEdges(host: Host): void {
+    const callees = host.spec.ownServices.filter(({ kind, run }) => kind === 'server' && run !== undefined);
+    this.edges ??= callees.map((service) => new ServiceEdge(service, host));
+    for (const edge of this.edges) edge.serve(host);
+  }
+
   /** The instance that has opened this connection to the harness. A connection that no other one has counts as the front's. */
   callerOf(socket: Socket | null): Instance {
     const { front, callers } = this;
+    const { topology } = this.site;
     if (socket === null || !CAN_TELL_CALLERS) return front;
-    const isCaller = (each: Instance) => each !== front && each.service.hasFaults && hasConnection(each.pids, socket);
+    const isCaller = (each: Instance) => {
+      if (topology.hasOwnHosts) return each.name === topology.originOf(socket);
+      const isBystander = this.bystanders.some((program) => program === each.program);
+      return each !== front && !isBystander && hasConnection(each.pids, socket);
+    };
     const caller = callers.get(socket) ?? this.instances.find(isCaller) ?? front;
     callers.set(socket, caller);
     return caller;
@@ -137,7 +169,7 @@ export class Deployment {
     for (const [program] of dead) this.lasting.delete(program);
     return dead.map(
       ([{ process, said }, name]) =>
-        `the ${name} died by itself, which ends all its open work: it ${process.exit?.text} (${said || 'it printed nothing'})`,
+        `${name} died by itself, which ends all its open work: it ${process.exit?.text} (${said || 'it printed nothing'})`,
     );
   }
 
@@ -156,7 +188,7 @@ export class Deployment {
     return (await Promise.all(this.stores.map((store) => store.isBlocked()))).includes(true);
   }
 
-  /** Told of each call to a provider. One that names an order or an id of an earlier run is late work of that run. */
+  /** Told of each call to a provider or to another service. One that names an order or an id of an earlier run is late work of that run. */
   notice({ url, body }: RawRequest): void {
     this.isMixed ||= this.nonces.some((nonce) => url.includes(nonce) || body.includes(nonce));
   }
@@ -184,9 +216,31 @@ export class Deployment {
     await Promise.all(this.programs.map((program) => program.kill().then(() => program.process.killTree())));
     /** A process may have left its parent's tree. It is found as one that is younger than our first, and in the site's network. */
     const firstPid = this.programs[0]?.process.child.pid;
-    if (firstPid !== undefined) killFound(() => pidsFrom(firstPid).filter(this.site.network.has));
+    if (firstPid !== undefined) killFound(() => pidsFrom(firstPid).filter(this.site.topology.has));
+    for (const edge of this.edges ?? []) edge.close();
     this.site.clear();
     removeFolder(this.dir);
     for (const store of this.stores) await store.close();
+  }
+
+  /** They share the folder. The second replica of a worker is a spare. */
+  private instancesOfProgram({ ownServices }: Spec): readonly Instance[] {
+    const spares = ownServices.filter(({ replicas }) => replicas > 1);
+    return [...ownServices, ...spares].map((service, index) => {
+      const isSpare = index >= ownServices.length;
+      const name = isSpare ? `second ${service.name}` : service.name;
+      const host = this.site.topology.hostOf(service.name);
+      return new Instance(service, { name, title: `the ${name}`, host, dir: this.dir, isSpare });
+    });
+  }
+
+  /** The first has the deployment's folder, and each other one a folder in that. */
+  private instancesOfSystem({ ownServices }: Spec): readonly Instance[] {
+    const named = ownServices.flatMap((service) => instanceNamesOf(service).map((name) => ({ service, name })));
+    return named.map(({ service, name }, index) => {
+      const dir = index === 0 ? this.dir : join(this.dir, '.hosts', name);
+      mkdirSync(dir, { recursive: true });
+      return new Instance(service, { name, title: name, host: this.site.topology.hostOf(name), dir });
+    });
   }
 }

@@ -3,12 +3,14 @@
  * ran a step, a query or `recover`. They tell a report that a call during such a span may not belong to any request.
  */
 import { preciseTime } from '../../io/clock.ts';
-import { CLIENT, type Event, isToOwnStore, type Phase, PROGRAM } from '../history/events.ts';
+import { CLIENT, type Event, isInternal, type Phase, PROGRAM } from '../history/events.ts';
 import type { Aside } from '../history/history.ts';
 import type { Instance } from '../sandbox/instance.ts';
 
+const THE_PROGRAM = { name: PROGRAM, title: 'the program', isWorker: false };
+
 const isLandmark = (event: Event): boolean =>
-  event.type === 'late' || (event.type === 'call' && (event.fault !== null || !isToOwnStore(event)));
+  event.type === 'late' || (event.type === 'call' && (event.fault !== null || !isInternal(event)));
 
 export class EventLog {
   readonly events: Event[] = [];
@@ -49,8 +51,8 @@ export class EventLog {
   }
 
   /** `inPast` is the text in the past tense, as the cause of a failure retells it: "was killed" for "is killed". */
-  noteCrash(text: string, inPast = text, { name: party, isWorker } = { name: PROGRAM, isWorker: false }): void {
-    this.record({ type: 'note', kind: 'crash', party, isOfWorker: isWorker, text, retold: `the ${party} ${inPast}` });
+  noteCrash(text: string, inPast = text, { name: party, title, isWorker } = THE_PROGRAM): void {
+    this.record({ type: 'note', kind: 'crash', party, isOfWorker: isWorker, text, retold: `${title} ${inPast}` });
   }
 
   noteAbout({ name, isWorker }: Instance, text: string, kind: 'restart' | 'other' = 'other'): void {

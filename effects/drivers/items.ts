@@ -90,7 +90,7 @@ function lookUpStateWords(path: Path, list: Route, items: readonly unknown[], lo
 }
 
 /** A list either counts a fixed text (`count`), or has items with fields. */
-function lookUpNames(path: Path, list: Route, items: readonly unknown[], lookups: Lookups): void {
+export function lookUpNames(path: Path, list: Route, items: readonly unknown[], lookups: Lookups): void {
   if (list.count !== undefined) {
     if (items.length > 0) lookups.find([...path, 'count']);
     else lookups.miss([...path, 'count'], `no answer to "list" had "${list.count}"`, false);

@@ -9,6 +9,7 @@ import { filledText, PLACEHOLDER, type Values } from '../../io/values.ts';
 import type { Spec } from '../file/spec.ts';
 import { secretsOf } from '../provider/webhooks.ts';
 import { environmentOf } from '../sandbox/environment.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import { announceTag } from '../sandbox/janitor.ts';
 import type { Deployment } from './deployment.ts';
 
@@ -30,26 +31,32 @@ const NAMES_ORDER = /^\{(order|id)\}$/;
 
 /**
  * `commandValues` fills the placeholders of this command. It may know more than the run does, such as the order that it is
- * asked for.
+ * asked for. In a system, a command with an `instance` runs on the host of that, and any other in the hub.
  */
 export function launchOf(
   setting: Setting,
   command: string,
   extraVariables: Variables,
   commandValues: Values,
+  instance?: Instance,
 ): Omit<Launch, 'kind'> {
   const { spec, here, deployment } = setting;
-  const { site, dir } = deployment;
-  const variables = filledVariables({ ...spec.env, ...extraVariables }, setting, commandValues);
+  const { site } = deployment;
+  const { dir = deployment.dir, host, service } = (spec.isSystem && instance) || {};
+  const local = new Map<string, unknown>(host && Object.entries({ dir, port: host.port }));
+  const runValues: Values = (name) => local.get(name) ?? setting.values(name);
+  const values: Values = (name) => local.get(name) ?? commandValues(name);
+  const written = { ...(host?.hostname && { HOSTNAME: host.hostname }), ...spec.env, ...extraVariables };
+  const variables = filledVariables(written, spec, runValues, values);
   const ofHarness = { secrets: secretsOf(spec), clock: deployment.followers?.clock.environment };
   /** The command may contain a credential, which reports must hide. */
-  deployment.credentials.addCommand(filledText(command, commandValues));
+  deployment.credentials.addCommand(filledText(command, values));
   return {
-    command: filledCommand(command, PLACEHOLDER, commandValues),
-    cwd: resolve(here, filledText(spec.cwd ?? '.', setting.values)),
+    command: filledCommand(command, PLACEHOLDER, values),
+    cwd: resolve(here, filledText(service?.cwd ?? spec.cwd ?? '.', runValues)),
     env: environmentOf(spec, site, here, dir, variables, ofHarness),
-    dataDir: dir,
-    prefix: site.network.prefix,
+    dataDir: deployment.dir,
+    prefix: (host ?? site).network.prefix,
     tag: announceTag(site.folder),
   };
 }
@@ -58,7 +65,7 @@ export function launchOf(
  * A variable has the same value in all commands of a run. The exception is in files of version 1, where a variable that names the
  * order tells a `list` command which order it is asked for.
  */
-function filledVariables(variables: Variables, { spec, values: runValues }: Setting, commandValues: Values): Variables {
+function filledVariables(variables: Variables, spec: Spec, runValues: Values, commandValues: Values): Variables {
   const filled = Object.entries(variables).map(([name, text]) => {
     const isPerCommand = spec.version === 1 && NAMES_ORDER.test(text);
     return [name, filledText(text, isPerCommand ? commandValues : runValues)];

@@ -157,7 +157,7 @@ export class Meeting {
     this.offeredPlaces.add(place);
     if (!points.isDue(place, 'rival', label)) return undefined;
     const run = () => (points.isAfterDelay ? this.runRivalAfterDelay(arrival) : this.runRival(arrival));
-    return arrival.caller.isWorker ? context.races.racing(run) : run();
+    return this.isOfJob(arrival) ? context.races.racing(run) : run();
   }
 
   /** After the tested action: finishes a concurrent request that was sent, or sends the one that is to follow. */
@@ -171,6 +171,11 @@ export class Meeting {
     if (second === tested) await this.session.sendOnce(tested, 'do');
     if (second !== undefined) await clients.carryOut(second);
     else if (points.planned?.kind === 'payment') this.context.provider.pages.payLate();
+  }
+
+  private isOfJob({ caller, isDelivery }: Arrival): boolean {
+    const { spec, phase } = this.context;
+    return caller.isWorker || isDelivery === true || (spec.isSystem && phase === 'background');
   }
 
   /** A careful client repeats a request only while its key is sure to be remembered. */
@@ -195,16 +200,16 @@ export class Meeting {
   }
 
   /** Runs the rival to its end, or until it seems to wait for the call that is held. */
-  private async runRival({ label: heldLabel, caller }: Arrival): Promise<void> {
+  private async runRival(arrival: Arrival): Promise<void> {
     const { context, clients } = this;
     this.noteEndOfTestedAction();
     const sent = this.sendRival();
     if (sent === undefined) return;
     const ended = sent.catch(() => {});
     this.rivalEnded = ended;
-    const isOver = await this.hold.until(context, ended, this.second?.effect.name ?? WEBHOOK, heldLabel);
+    const isOver = await this.hold.until(context, ended, this.second?.effect.name ?? WEBHOOK, arrival.label);
     /** The rival may have queued a job of its own. */
-    if (isOver && caller.isWorker) await context.races.letOtherConsumersGoOn();
+    if (isOver && this.isOfJob(arrival)) await context.races.letOtherConsumersGoOn();
     clients.acting = isOver ? [clients.first] : clients.customers;
   }
 

@@ -2,8 +2,10 @@
  * Orders, folders, ports and database names are new in every run. `valueIn` gives their values for the file's placeholders.
  * `scrubbedIn` does the reverse, and takes them out of a text, so that reports and fault points read the same in every run.
  */
+import { asText } from '../../io/values.ts';
 import { type Spec, variableOf } from '../file/spec.ts';
 import { urlOf } from '../sandbox/environment.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import type { Deployment } from './deployment.ts';
 
 interface RunNames {
@@ -20,14 +22,38 @@ interface RunNames {
  * `name` is a placeholder without its braces, such as `order`, `database.url` or `bank.url`. Undefined if the run has no such
  * value.
  */
-export function valueIn({ spec, deployment: { stores, site, dir }, here, order }: RunNames, name: string): unknown {
-  const store = stores.find(({ member }) => name.startsWith(`${member}.`));
-  if (store !== undefined) return store.value(name);
-  const service = name.endsWith('.url') ? name.slice(0, -'.url'.length) : undefined;
-  if (service !== undefined && site.ports.has(service)) return urlOf(site, service);
+export function valueIn({ spec, deployment, here, order }: RunNames, name: string): unknown {
+  const { stores, site, dir, front } = deployment;
+  const [, owner = '', part = ''] = /^([^.]+)\.(.+)$/.exec(name) ?? [];
+  const store = stores.find(({ service }) => service.name === owner);
+  if (store !== undefined) return store.value(part);
+  if (part === 'url' && site.ports.has(owner)) return urlOf(site, owner);
+  const [instance] = spec.isSystem ? deployment.replicasOf(owner) : [];
+  if (instance !== undefined) return valueOfService(instance, part, deployment);
   if (name === 'schedule' && spec.version > 1) return order;
   if (name.startsWith('env.') && spec.version > 1) return variableOf(spec, name.slice('env.'.length));
-  return new Map<string, unknown>(Object.entries({ order, dir, here, port: site.programPort })).get(name);
+  return new Map<string, unknown>(Object.entries({ order, dir, here, port: front.host.port })).get(name);
+}
+
+function valueOfService({ service, dir }: Instance, part: string, { site }: Deployment): unknown {
+  if (part === 'dir') return dir;
+  if (service.kind !== 'server' || service.run === undefined) return undefined;
+  const { host, port } = site.topology.entranceOf(service.name);
+  return new Map<string, unknown>(Object.entries({ url: `http://${host}:${port}`, host, port })).get(part);
+}
+
+/** A shorter value, or a number, may be in a text by chance. */
+const IDENTIFYING = /^(?!\d+$).{8}/;
+
+/** Puts the name of each kept value in its place, as `{cart}`. */
+export function withKeptNames(text: string, kept: Iterable<readonly [name: string, value: unknown]>): string {
+  let named = text;
+  for (const [name, value] of kept) {
+    const spelling = asText(value) ?? '';
+    if (!IDENTIFYING.test(spelling)) continue;
+    named = named.replaceAll(spelling, `{${name}}`).replaceAll(encodeURIComponent(spelling), `{${name}}`);
+  }
+  return named;
 }
 
 /**

@@ -3,13 +3,13 @@
  * machine. So no schedule could name one of them, and they get no faults. There are two kinds:
  * - A *poll* is a call or a transaction that comes more than once while no request is open. A statement that changes rows may be
  *   work for an order, so it is a poll, such as a heartbeat, only if it comes more often than there are orders.
- * - The worker's *routine* is all that it sends after its start, before any job exists.
+ * - The worker's *routine* is all that it sends after its start, before any job exists. In a system every service has one: what it
+ *   reads once it is up, and what it keeps writing. That is known before the first request, so a poll must there come very often.
  *
  * Every transaction ends with the same COMMIT, so it is known by a *fingerprint*, which is a digest of its statements.
  * A poll whose statement another process sends as work has a fingerprint too: its sender and its place.
  */
 import type { CallEvent } from '../history/events.ts';
-import { placeOfStatement } from '../history/points.ts';
 
 /** Counts how often each name has come. */
 class Repeats {
@@ -27,14 +27,17 @@ class Repeats {
     return (this.counts.get(name) ?? 0) > moreOftenThan;
   }
 
-  get repeated(): readonly string[] {
-    return [...this.counts.keys()].filter((name) => this.isRepeated(name));
+  repeated(moreOftenThan: number): readonly string[] {
+    return [...this.counts.keys()].filter((name) => this.isRepeated(name, moreOftenThan));
   }
 }
 
 interface Conditions {
   /** This is the run without faults. */
   readonly isFaultless: boolean;
+  readonly isSystem: boolean;
+  /** On the program's clock, in ms. */
+  now(): number;
   /** No request is open. */
   isIdle(): boolean;
   /** Whatever the program does at the moment comes from one of its slow timers. */
@@ -45,6 +48,7 @@ interface Conditions {
 
 /** A job may send a statement a few times too. A poller has more rounds than this in one horizon. */
 const POLLS_OF_SENDER = 5;
+const ROUNDS_OF_SAGA = 6;
 
 export class Polls {
   /** The worker is running, and no job can have been queued yet. */
@@ -58,6 +62,9 @@ export class Polls {
   private readonly transactions = new Repeats();
   /** By place and sender, how often the statement has come while no request was open. */
   private readonly senders = new Map<string, Map<string, number>>();
+  /** When each write first came while the routine was learnt, and how much later it must come again to be a part of that. */
+  private readonly firstIdleWrites = new Map<string, number>();
+  private leastSpanMs = 0;
   private readonly knownTransactions: readonly string[];
   private readonly conditions: Conditions;
 
@@ -78,12 +85,13 @@ export class Polls {
   readonly isRepeated = (place: string): boolean => this.calls.isRepeated(place, this.roundsOfWork(place));
 
   /** Whether a recorded call is a polling statement, or a part of the worker's routine. */
-  readonly isPoll = ({ isStatement, isRoutine, to, label }: CallEvent): boolean =>
-    isRoutine === true || (isStatement === true && this.isPolled(placeOfStatement(to, label)));
+  readonly isPoll = ({ isStatement, isRoutine, place = '' }: CallEvent): boolean =>
+    isRoutine === true || (isStatement === true && this.isPolled(place));
 
   /** The fingerprints of all polls that are known by now, for later runs. */
   get pollingTransactions(): readonly string[] {
-    return [...new Set([...this.knownTransactions, ...this.transactions.repeated, ...this.pollsBesideWork])];
+    const repeated = this.transactions.repeated(this.leastRoundsOfWork);
+    return [...new Set([...this.knownTransactions, ...repeated, ...this.pollsBesideWork])];
   }
 
   private get pollsBesideWork(): readonly string[] {
@@ -104,7 +112,8 @@ export class Polls {
   }
 
   /** What the worker sends during this wait is its routine: how it starts, polls and shows that it is alive. */
-  async learningRoutine(wait: () => Promise<unknown>): Promise<void> {
+  async learningRoutine(lengthMs: number, wait: () => Promise<unknown>): Promise<void> {
+    this.leastSpanMs = lengthMs / 4;
     this.isLearningRoutine = true;
     await wait().finally(() => {
       this.isLearningRoutine = false;
@@ -115,13 +124,27 @@ export class Polls {
     this.routine.add(placeOrFingerprint);
   }
 
+  /** A heartbeat goes on through the whole wait. The work on what the setup has left comes in one burst. */
+  noticeIdleWrite(placeOrFingerprint: string): void {
+    const now = this.conditions.now();
+    const firstAt = this.firstIdleWrites.get(placeOrFingerprint) ?? now;
+    this.firstIdleWrites.set(placeOrFingerprint, firstAt);
+    if (now - firstAt >= this.leastSpanMs) this.routine.add(placeOrFingerprint);
+  }
+
+  /** Whether this service of a system sends anything while it is idle. */
+  hasRoutine(service: string): boolean {
+    return [...this.routine].some((place) => place.startsWith(`${service}>`));
+  }
+
   isRoutine(placeOrFingerprint: string): boolean {
     return this.routine.has(placeOrFingerprint);
   }
 
   /** Told of each call that an idle program might repeat. */
   noticeCall(place: string): void {
-    if (!this.conditions.isIdle() && !this.isLearningRoutine) return;
+    const isLearning = this.isLearningRoutine && !this.conditions.isSystem;
+    if (!this.conditions.isIdle() && !isLearning) return;
     this.calls.count(place);
     if (!this.conditions.isLate() || this.quickCalls.has(place)) this.quickCalls.count(place);
   }
@@ -146,6 +169,12 @@ export class Polls {
 
   /** How often the call may come without being a poll. */
   private roundsOfWork(place: string): number {
-    return this.changing.has(place) ? Math.max(1, this.conditions.orderCount()) : 1;
+    const orderCount = this.changing.has(place) ? Math.max(1, this.conditions.orderCount()) : 1;
+    return this.leastRoundsOfWork * orderCount;
+  }
+
+  /** A saga sends the same statement at each of its steps, as that for its outbox. */
+  private get leastRoundsOfWork(): number {
+    return this.conditions.isSystem ? ROUNDS_OF_SAGA : 1;
   }
 }

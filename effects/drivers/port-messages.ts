@@ -3,7 +3,7 @@ import type { Point } from '../../harness/search/tree.ts';
 import { preciseTime } from '../../io/clock.ts';
 import type { Host } from '../database/host.ts';
 import type { CallEvent } from '../history/events.ts';
-import { type ExchangeKind, exchangeAt, parsePoint, placeOfExchange } from '../history/points.ts';
+import { type ExchangeKind, exchangeAt, onEdge, parsePoint, placeOfExchange } from '../history/points.ts';
 import type { Transport } from '../messages/message.ts';
 import type { Connection, ExchangeWatcher } from '../sandbox/exchanges.ts';
 import { keyIn } from './keys.ts';
@@ -30,15 +30,15 @@ const FAULTS: Readonly<Record<ExchangeKind, readonly MessageFault[]>> = {
   size: ['kill-after', 'reply-lost', 'request-lost'],
 };
 
-function labelOf(kind: ExchangeKind, port: number, size: number): string {
-  if (kind === 'push') return `the order's id from port ${port}`;
+function labelOf(kind: ExchangeKind, server: string, size: number): string {
+  if (kind === 'push') return `the order's id from ${server}`;
   const what = {
     order: "the order's id",
     shared: "the schedule's id",
     sequel: 'its next message',
     size: `${size} bytes`,
   };
-  return `${what[kind]} to port ${port}`;
+  return `${what[kind]} to ${server}`;
 }
 
 /** Whether the point is named by a size, although the order's id is seen at its port. It then needs no faults. */
@@ -68,10 +68,14 @@ export class PortMessages implements ExchangeWatcher {
     return isTrying && !spec.exemptPorts.includes(port);
   }
 
+  gathering(done: Promise<void>): void {
+    void this.context.scheduler.holding(() => done);
+  }
+
   async sent(bytes: Buffer, connection: Connection): Promise<void> {
     const kind = this.kindOf(bytes, connection);
     this.awaitingResponse.delete(connection);
-    if (kind === 'size') this.context.polls.noticeCall(placeOfExchange(connection.port, kind, bytes.length));
+    if (kind === 'size') this.context.polls.noticeCall(this.placeOf(kind, bytes, connection));
     if (this.takeTurn(connection, kind)) await this.pass(kind, bytes, connection);
     else connection.send(bytes);
   }
@@ -87,8 +91,8 @@ export class PortMessages implements ExchangeWatcher {
 
   private async pass(kind: ExchangeKind, bytes: Buffer, connection: Connection): Promise<void> {
     const { path, deployment } = this.context;
-    const { near, port } = connection;
-    const place = placeOfExchange(port, kind, bytes.length);
+    const { near, port, service: callee = `port ${port}` } = connection;
+    const place = this.placeOf(kind, bytes, connection);
     const open = (event: CallEvent): Transport => ({
       carryOut: async (_, reply) => {
         if (kind !== 'push') await this.send(place, bytes, connection, reply !== 'lost');
@@ -101,14 +105,19 @@ export class PortMessages implements ExchangeWatcher {
     });
     await path.pass({
       caller: deployment.callerOf(near),
-      callee: `port ${port}`,
+      callee,
       place,
-      label: labelOf(kind, port, bytes.length),
+      label: labelOf(kind, callee, bytes.length),
       isWrite: true,
       isGone: () => !near.readable,
       mayBeHeld: kind !== 'push',
       admit: () => ({ faults: FAULTS[kind], facts: { exchange: kind, outcome: 'ok' }, open }),
     });
+  }
+
+  private placeOf(kind: ExchangeKind, bytes: Buffer, { near, port, service }: Connection): string {
+    const place = placeOfExchange(port, kind, bytes.length);
+    return service === undefined ? place : onEdge(this.context.deployment.callerOf(near).service.name, service, place);
   }
 
   /** The run without faults has shown whether the server responds to such a message, and when. */
@@ -119,7 +128,7 @@ export class PortMessages implements ExchangeWatcher {
       return connection.send(bytes);
     }
     const usualMs = root?.requestMs?.[place];
-    if (usualMs === undefined) return connection.sendUnheard(bytes);
+    if (usualMs === undefined) return scheduler.holding(() => connection.sendUnheard(bytes));
     const mostMs = Math.min(spec.limits.runMs / 2, spec.limits.rivalMs + 4 * usualMs);
     await scheduler.holding(() => until(connection.sendUnheard(bytes, { usualMs, mostMs })));
   }
@@ -160,19 +169,19 @@ export class PortMessages implements ExchangeWatcher {
   /** Counts the exchange, and says whether it becomes a fault point. To find its sender is slow, so that is asked last. */
   private takeTurn(connection: Connection, kind: ExchangeKind): boolean {
     const { lookups, spec, deployment } = this.context;
-    const { port } = connection;
-    if (kind === 'size' && !this.needsSizes(port)) return false;
-    const count = (this.counts.get(`${port} ${kind}`) ?? 0) + 1;
+    const { port, service } = connection;
+    if (kind === 'size' && !this.needsSizes(connection)) return false;
+    const count = (this.counts.get(`${service ?? port} ${kind}`) ?? 0) + 1;
     if (count > MAX_EXCHANGES || deployment.isOfBystander(connection.near)) return false;
-    this.counts.set(`${port} ${kind}`, count);
-    lookups.find(['allow', spec.allow?.indexOf(port) ?? 0]);
+    this.counts.set(`${service ?? port} ${kind}`, count);
+    if (service === undefined) lookups.find(['allow', spec.allow?.indexOf(port) ?? 0]);
     return true;
   }
 
   /** The run without faults does not know yet whether the id will be seen. */
-  private needsSizes(port: number): boolean {
+  private needsSizes({ port, service }: Connection): boolean {
     const { root } = this.context;
-    if (root === undefined) return !this.counts.has(`${port} order`);
+    if (root === undefined) return !this.counts.has(`${service ?? port} order`);
     if (this.isSizeScheduled(port)) return true;
     return root.points.some(({ id, faults }) => {
       const exchange = exchangeAt(parsePoint(id).place);

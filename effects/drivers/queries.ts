@@ -11,7 +11,7 @@ import { isLocal, type Route, routeOf, routeText } from '../file/spec.ts';
 import { outcomeOfStatus } from '../history/events.ts';
 import type { RecordReading } from '../history/history.ts';
 import type { SightedValue, Sighting } from '../history/records.ts';
-import { type Answer, httpClient } from './client.ts';
+import { type Answer, httpClient, type Receiver } from './client.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
 import { type Listed, listed } from './items.ts';
 import { answerText, meaningOf } from './response-meanings.ts';
@@ -87,14 +87,15 @@ export async function sightOf(session: Session, orders: readonly ClientOrder[]):
 export async function askLocally(
   context: RunContext,
   name: string,
-  { run = '', sql }: Route,
+  { run = '', sql, at }: Route,
   values: Values,
 ): Promise<Pick<Answer, 'text' | 'json'>> {
-  if (sql !== undefined && context.database !== undefined) {
+  const database = context.deployment.databaseAt(at);
+  if (sql !== undefined && database !== undefined) {
     context.watchdog.watch(`the query of ${name}`, false);
-    return context.until(context.database.query(name, sql, values));
+    return context.until(database.query(name, sql, values));
   }
-  const text = await context.helper(name, run, values);
+  const text = await context.helper(name, run, values, 1, at);
   return { text, json: jsonIn(text) };
 }
 
@@ -111,10 +112,16 @@ async function ask(session: Session, order: ClientOrder, verb: 'do' | 'list'): P
     return { status: 200, ...output };
   }
   /** A step with `at` goes to that provider, and not to the program. */
-  const client = at === undefined ? session.client : httpClient(context, { port: context.site.ports.get(at) });
+  const client = at === undefined ? session.clientFor(message.route) : httpClient(context, {});
+  const addressed = at === undefined ? message : { ...message, receiver: mockAt(at, context) };
   context.watchdog.watch(`the request ${routeText(message.route)}`);
-  const answer = context.until((await client.prepare(message))().answer);
+  const answer = context.until((await client.prepare(addressed))().answer);
   return verb === 'do' ? context.log.aside('given', answer) : answer;
+}
+
+function mockAt(name: string, { site }: RunContext): Receiver {
+  const port = site.ports.get(name) ?? 0;
+  return { host: { port }, connect: async () => (await site.network.connect(port)).on('error', () => {}) };
 }
 
 /** Takes a step that must succeed, and returns its answer. */
@@ -131,6 +138,7 @@ export async function take(session: Session, order: ClientOrder): Promise<Answer
   if (!isDone) throw new Unprepared(placeOf(session.context.spec, effect.place ?? []), how);
   if (isOfProgram) customer?.takeCookies(answer);
   session.responses.keep(order, route, answer);
+  for (const name of Object.keys(route.keep ?? {})) session.context.keptBySteps.push([name, customer?.value(name)]);
   return answer;
 }
 
@@ -153,7 +161,7 @@ export async function read(session: Session, order: ClientOrder): Promise<Pick<A
   const isLoggedOut = session.context.scheduler.isVirtual && LOGGED_OUT.includes(first.status ?? 0);
   if (isLoggedOut) await logInAgain(session, order, POSSIBLE_LOGIN);
   const { status, text, json } = isLoggedOut ? await ask(session, order, 'list') : first;
-  const isInvariant = order.effect.place?.[0] === 'always';
+  const isInvariant = session.context.spec.always.some((each) => each === order.effect);
   if (status === 404 && !isInvariant) return { text: '', json: undefined };
   if (status === null || outcomeOfStatus(status) !== 'ok')
     throw new CouldNotRun(

@@ -4,7 +4,7 @@
  */
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { check, type Violation } from '../check/check.ts';
-import { isLocal } from '../file/spec.ts';
+import { isLocal, queriesOf } from '../file/spec.ts';
 import type { Operation, Snapshot } from '../history/history.ts';
 import { isSql } from '../history/records.ts';
 import { countedEffectsOf } from '../history/writers.ts';
@@ -30,11 +30,15 @@ export const recordsOf = ({ spec }: Pick<RunParts, 'spec'>) => [
   ...spec.always,
 ];
 
-/** Returns the error if a query fails, as it may until a job has made what it reads. Invariants with `eventually` are not read. */
-export async function readMidway(context: RunParts, observer: Observer): Promise<Snapshot | CouldNotRun> {
+/** Returns the error if a query fails, as it may until a job has made what it reads. Sums, and invariants with `eventually`, are read only as if at the `end`. */
+export async function readMidway(
+  context: RunParts,
+  observer: Observer,
+  moment: 'idle' | 'end' = 'idle',
+): Promise<Snapshot | CouldNotRun> {
   const { faults, log, watchdog } = context;
-  const read = () => observer.read('idle');
-  const records = recordsOf(context);
+  const read = () => observer.read(moment);
+  const records = recordsOf(context).flatMap(queriesOf);
   try {
     if (records.every(isSql)) return await read();
     const asksProgram = records.some(({ routes }) => routes.some((route) => route.verb === 'list' && !isLocal(route)));

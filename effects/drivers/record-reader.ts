@@ -6,11 +6,14 @@ import type { Action, Effect, Invariant } from '../file/spec.ts';
 import { stateOf } from '../history/counts.ts';
 import type { InvariantReading, RecordReading, Snapshot } from '../history/history.ts';
 import { isNothing, oneLine, type Sighting } from '../history/records.ts';
+import { isComplete, movesOf } from '../history/sums.ts';
+import { unseen } from '../history/unseen.ts';
 import { orderOf } from './client-order.ts';
 import type { Customer } from './customer.ts';
 import { invariantValue, readRecord, sightOf } from './queries.ts';
 import type { RunContext } from './run-context.ts';
 import type { Session } from './session.ts';
+import { readSum } from './sums.ts';
 
 export class RecordReader {
   /** What the steps of `given` have left. It is undefined until they are taken. */
@@ -23,12 +26,12 @@ export class RecordReader {
     this.session = session;
   }
 
-  /** Without `given` the books are empty, and only an invariant with `unchangedAfter` needs its first value. */
+  /** Without `given` the books are empty, and only a sum or an invariant with `unchangedAfter` needs its first value. */
   async readStart(customers: readonly Customer[]): Promise<void> {
     const { spec, events } = this.context;
     const eventCount = events.length;
     const records = spec.given.length === 0 ? [] : await this.readBooks(customers);
-    const compared = spec.always.filter(({ unchangedAfter }) => unchangedAfter !== undefined);
+    const compared = spec.always.filter(({ unchangedAfter, terms }) => (unchangedAfter ?? terms) !== undefined);
     const invariants = await this.readInvariants(compared, customers);
     this.start = { moment: 'start', eventCount, records, invariants };
   }
@@ -42,8 +45,24 @@ export class RecordReader {
       if (unchangedAfter !== undefined && !hasFirstValue)
         lookups.miss([...place, 'unchangedAfter'], `${name} needs a value that no step has kept`, true);
     }
-    const due = spec.always.filter(({ eventually }) => eventually !== true || moment !== 'idle');
+    /** A saga is rightly unbalanced until it has ended. */
+    const due = spec.always.filter(({ eventually, terms }) => moment !== 'idle' || (!eventually && !terms));
     return { moment, eventCount, records, invariants: await this.readInvariants(due, customers) };
+  }
+
+  /** Told of the last reading of a run. A sum that never moves would hold whatever the program does. */
+  lookUpSums({ invariants }: Snapshot): void {
+    const { lookups, isFaultless } = this.context;
+    for (const last of invariants.filter(({ terms }) => terms !== undefined)) {
+      const { name } = last;
+      const first = this.start?.invariants.find((each) => each.name === name);
+      if (first === undefined) continue;
+      if (!isComplete(last)) this.context.unseen.push(unseen('sum-unread', { sum: name }));
+      if (!isFaultless) continue;
+      const remedy = 'give it a term for each place that an action takes from, or adds to';
+      if (movesOf(first, last).some(({ from, to }) => from !== to)) lookups.find(['always', name, 'sum']);
+      else lookups.miss(['always', name, 'sum'], `no term of ${name} moved in any run without faults: ${remedy}`, true);
+    }
   }
 
   /** Whether the books have what the action claims. */
@@ -61,7 +80,8 @@ export class RecordReader {
     }
     const values = (await this.readInvariants([invariant], customers)).map(({ value }) => value);
     if (values.length === 0) return new Map();
-    if (invariant.unchangedAfter !== undefined) return new Map([['', { text: oneLine(values[0]) }]]);
+    if ((invariant.unchangedAfter ?? invariant.terms) !== undefined)
+      return new Map([['', { text: oneLine(values[0]) }]]);
     const isBroken = !values.every(isNothing);
     return new Map([['', { text: isBroken ? 'broken' : 'true', isBroken }]]);
   }
@@ -81,7 +101,9 @@ export class RecordReader {
   /** An invariant that is compared with its first value is read only for the first customer. */
   private async readInvariants(invariants: readonly Invariant[], customers: readonly Customer[]) {
     const readings: InvariantReading[] = [];
-    for (const invariant of invariants)
+    for (const sum of invariants.filter(({ terms }) => terms !== undefined))
+      readings.push(await readSum(this.session, sum, customers));
+    for (const invariant of invariants.filter(({ terms }) => terms === undefined))
       for (const customer of invariant.unchangedAfter === undefined ? customers : customers.slice(0, 1))
         if (this.canRead(invariant, customer))
           readings.push({

@@ -1,7 +1,7 @@
 /** Makes the message for a request of an order: its route, key, headers and payload, with the placeholders filled. */
 import { filledText, placeholdersIn, type Values } from '../../io/values.ts';
 import { KEY_FORMS, type KeyForm } from '../file/answer-schema.ts';
-import { type Effect, keptNamesOf, type Route, routeOf, type WritingVerb } from '../file/spec.ts';
+import { type Effect, keptNamesOf, type Route, routeOf, serverAt, type WritingVerb } from '../file/spec.ts';
 import { type Message, payloadOf, sentPathOf } from './client.ts';
 import type { ClientOrder, Variation } from './client-order.ts';
 import { keyIn } from './keys.ts';
@@ -77,7 +77,7 @@ export class RequestBuilder {
 
   private headersFor(order: ClientOrder, route: Route, values: Values): Record<string, string> {
     const { customer, effect } = order;
-    const server = this.context.spec.server ?? {};
+    const server = serverAt(route.at, this.context.spec);
     /** A step of `given` that goes to a provider gets neither the customer's cookies nor the server's headers. */
     const isOfCustomer = customer !== undefined && effect.at === undefined;
     const common = isOfCustomer

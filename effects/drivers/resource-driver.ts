@@ -62,7 +62,7 @@ function flowsOf(resource: Effect): readonly (readonly WritingVerb[])[] {
  * the abort, so a file that leaves it out is not asked. Nor is one with providers, whose late calls may outlast any abort.
  */
 function mayBeGivenUp(resource: Effect, spec: Spec): boolean {
-  const hasOwnStore = (spec.database ?? spec.redis ?? spec.allow) !== undefined;
+  const hasOwnStore = spec.installed.length > 0 || spec.allow !== undefined;
   const canAbort = routeOf(resource, 'prepare') !== undefined && canAbortFirst(resource, spec);
   return canAbort && isAskedFor('overtaken', spec, resource) && hasOwnStore && spec.services.length === 0;
 }

@@ -19,7 +19,7 @@ export class RivalHold {
     if (await holdForRival(context, ended, name)) return true;
     /** With a database, a rival that neither ends nor sends a statement was kept waiting inside the program. */
     const hasCalled = callsIn(context.events.slice(firstEvent)).some(isOwnCall);
-    this.wasRivalIdle = !hasCalled && context.database !== undefined;
+    this.wasRivalIdle = !hasCalled && context.deployment.databases.length > 0;
     context.log.note(CLIENT, `lets ${heldLabel} go on, since the second request waits`);
     return false;
   }

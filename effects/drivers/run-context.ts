@@ -15,7 +15,6 @@ import type { Values } from '../../io/values.ts';
 import { realPace, virtualPace } from '../clock/pace.ts';
 import { Scheduler } from '../clock/scheduler.ts';
 import { Time } from '../clock/time.ts';
-import type { Database } from '../database/database.ts';
 import { horizonOf } from '../file/horizon.ts';
 import type { Grain } from '../file/lengths.ts';
 import { Lookups, nearestOf } from '../file/lookups.ts';
@@ -38,7 +37,7 @@ import type { Deployment } from './deployment.ts';
 import { type ClientHistory, type Driver, EMPTY_RECORDING, type Recording } from './driver.ts';
 import { EventLog } from './event-log.ts';
 import { FaultPoints } from './fault-points.ts';
-import { scrubbedIn, valueIn } from './placeholders.ts';
+import { scrubbedIn, valueIn, withKeptNames } from './placeholders.ts';
 import { Polls } from './polls.ts';
 import { PortMessages } from './port-messages.ts';
 import type { Baseline, RunOptions, Watcher } from './run-options.ts';
@@ -47,6 +46,18 @@ import { offerSyncs } from './sync-points.ts';
 import { Tracer } from './tracer.ts';
 import { Halted, Watchdog } from './watchdog.ts';
 import { WorkerRaces } from './worker-races.ts';
+
+function unknownHostText(name: string, caller: string, { isSystem, services, ownServices, installed }: Spec): string {
+  const hosts = services.flatMap(({ host }) => host ?? []);
+  const tried = `${caller} tried to reach ${name}`;
+  if (!isSystem)
+    return `${tried}, which the file does not name${nearestOf(name, hosts)}: add a service with this "host"`;
+  const names = [...ownServices, ...installed].map((each) => each.name);
+  if (services.some((mock) => mock.name === name)) return `${tried}, which is a mock: give it "host": "${name}"`;
+  if (names.includes(name))
+    return `${tried}, which has no port, or no host of its own: give it "port", and lead the others there by {${name}.url}`;
+  return `${tried}, which is no service${nearestOf(name, [...names, ...hosts])}: add it under "services", as your own, or as a mock with this "host"`;
+}
 
 export class RunContext {
   // These come from `RunOptions`, which explains them.
@@ -89,6 +100,8 @@ export class RunContext {
   readonly unanswered = new Set<string>();
   /** What this run has met, and could not test. */
   readonly unseen: Unseen[] = [];
+  /** The values that the steps of `given` have kept, each with its name. */
+  readonly keptBySteps: (readonly [name: string, value: unknown])[] = [];
   /** The program has had fewer turns than one of the `gaps` asks for. */
   isGapTooLong = false;
   /** A slow timer has caused the `problem` of the watchdog. */
@@ -99,6 +112,9 @@ export class RunContext {
   readonly values: Values = (name) => valueIn(this, name);
   /** Takes the names, ports and folders that are new in every run out of a text. */
   readonly scrubbed = (text: string): string => scrubbedIn(this, text);
+  /** Only in a system do the names of fault points have the names of kept values. */
+  readonly withNames = (text: string): string =>
+    this.scrubbed(this.spec.isSystem ? withKeptNames(text, this.keptBySteps) : text);
   /** What the program's clock shows, in ms since 1970. */
   readonly now = (): number => wallTime() + this.deployment.offset;
 
@@ -128,6 +144,8 @@ export class RunContext {
     this.scheduler = new Scheduler(this, pace);
     this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routine, {
       isFaultless: this.isFaultless,
+      isSystem: spec.isSystem,
+      now: this.now,
       isIdle: () => this.phase === 'background' && !this.faults.isQuerying,
       isLate: () => this.scheduler.isLate,
       orderCount: () => orderCountIn(this.events),
@@ -149,10 +167,6 @@ export class RunContext {
     return this.deployment.site;
   }
 
-  get database(): Database | undefined {
-    return this.deployment.database;
-  }
-
   /** The latest start of the instance that the client drives. */
   get target(): Program | undefined {
     return this.deployment.front.program;
@@ -163,14 +177,17 @@ export class RunContext {
     const { spec, deployment } = this;
     this.driver = driver;
     try {
+      const isNew = deployment.instances.every(({ program }) => program === undefined);
+      if (spec.isSystem) deployment.openEdges(this);
       for (const store of deployment.stores) await this.until(store.open(this));
-      await this.supervisor.startCallees();
-      if (spec.setup !== undefined && this.target === undefined) {
+      if (!spec.isSystem) await this.supervisor.startCallees();
+      if (spec.setup !== undefined && isNew) {
         await this.helper('setup', spec.setup);
         await refuseDaemonOfSetup(deployment.dir);
       }
       deployment.machine?.settle();
       offerSyncs(this);
+      if (spec.isSystem) await this.supervisor.openSystem();
       return await driver.run();
     } catch (error) {
       if (error instanceof CouldNotRun) this.refuse(error);
@@ -211,7 +228,7 @@ export class RunContext {
 
   /**
    * Awaited before a call of the program is carried out. The call may be held here for three things, in this order: a reading
-   * of the tracer; the end of open requests, if the worker has made it; and a race.
+   * of the tracer; the end of open requests, if it is a delivery or the worker has made it; and a race.
    */
   async meet(arrival: Arrival): Promise<void> {
     const { scheduler, tracer, races } = this;
@@ -221,14 +238,15 @@ export class RunContext {
         return this.driver?.meet?.(arrival) ?? races.holdIfDue(arrival);
       });
     if (arrival.holdsLock) return holdForRace();
-    const hold = arrival.caller.isWorker ? () => races.awaitResponses().then(holdForRace) : holdForRace;
+    const beginsJob = arrival.caller.isWorker || arrival.isDelivery === true;
+    const hold = beginsJob ? () => races.awaitResponses().then(holdForRace) : holdForRace;
     await (tracer?.holding(hold) ?? hold());
   }
 
-  /** All instances are killed if the system cannot tell who has made a call, and in place of a script, whose kills are for its worker. */
+  /** All instances are killed if the machine cannot tell who has made a call. The kills of a script are for its worker too. */
   killCaller(caller = this.deployment.front): Promise<void> {
-    const hitsAll = !CAN_TELL_CALLERS || caller.service.kind === 'script';
-    return this.scheduler.holding(() => (hitsAll ? this.supervisor.kill() : this.supervisor.kill([caller])));
+    const victims = caller.service.kind === 'script' ? [caller, ...this.deployment.workers] : [caller];
+    return this.scheduler.holding(() => this.supervisor.kill(CAN_TELL_CALLERS ? victims : undefined));
   }
 
   outageLimitsOf(fault: FaultName): OutageLimits {
@@ -259,11 +277,9 @@ export class RunContext {
         deployment.credentials.addCall(raw, spec.services.find(({ name }) => name === service)?.key);
         this.provider.receive(service, raw, response);
       },
-      unknownHost: (name) => {
+      unknownHost: (name, instance) => {
         watcher?.unknownHost(name);
-        const hosts = spec.services.flatMap(({ host }) => host ?? []);
-        const why = `the program tried to reach ${name}, which the file does not name${nearestOf(name, hosts)}: add a service with this "host"`;
-        this.refuse(new CouldNotRun('adapter', why));
+        this.refuse(new CouldNotRun('adapter', unknownHostText(name, instance ?? 'the program', spec)));
       },
       refused: (why, fault = 'target') => this.refuse(new CouldNotRun(fault, why)),
       exchanges: new PortMessages(this),

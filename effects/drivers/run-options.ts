@@ -43,6 +43,8 @@ export interface RunOptions {
 
 /** What the run without faults, the root of the search, has learnt about the program. */
 export interface Baseline {
+  /** Only of a system: for each action, the names of its lasting writes. */
+  readonly lastingWrites?: Readonly<Record<string, readonly string[]>> | undefined;
   readonly points: readonly Point[];
   /** The program called its services after it had responded. */
   readonly hasBackground: boolean;

@@ -5,7 +5,7 @@
  */
 import { preciseTime } from '../../io/clock.ts';
 import { retryDelaysOf } from '../file/horizon.ts';
-import { hasWorker, isFirst, routeText, type ServerSpec, type WritingVerb } from '../file/spec.ts';
+import { hasWorker, isFirst, type Route, routeText, type ServerSpec, type WritingVerb } from '../file/spec.ts';
 import {
   BLANK_CALL,
   type CallEvent,
@@ -13,14 +13,15 @@ import {
   callsIn,
   hasStoredError,
   isFault,
-  isToOwnStore,
+  isInternal,
   NO_REPLY,
   type Outcome,
   PROGRAM,
 } from '../history/events.ts';
 import { hasFaultAtWorker } from '../history/jobs.ts';
+import type { Instance } from '../sandbox/instance.ts';
 import { BackgroundWork } from './background-work.ts';
-import { type Client, type ClientOf, type Message, pathOf, type Sending } from './client.ts';
+import { type Client, type ClientOf, httpClient, type Message, pathOf, type Sending } from './client.ts';
 import type { ClientOrder, Variation } from './client-order.ts';
 import { Deliveries } from './deliveries.ts';
 import type { Observer } from './readings.ts';
@@ -66,6 +67,11 @@ export class Session {
     });
   }
 
+  /** Only the first service can be an MCP server. */
+  clientFor({ at, call }: Route): Client {
+    return at !== undefined && call !== undefined ? httpClient(this.context, this.server) : this.client;
+  }
+
   /** A server that was running already is not ours to kill. */
   get canKill(): boolean {
     return this.server.url === undefined;
@@ -91,10 +97,11 @@ export class Session {
     await context.supervisor.ensureRunning();
     await context.tracer?.step();
     const message = this.requests.message(order, verb, variation);
-    const send = await this.client.prepare(message);
+    const receiver = context.supervisor.replicaOf(message.route.at);
+    const send = await this.clientFor(message.route).prepare({ ...message, receiver });
     const sendWebhookAlong = await this.deliveries.prepareAlong(order.effect.name);
     return () => {
-      const request = this.eventFor(order, verb, message, variation);
+      const request = this.eventFor(order, verb, message, receiver, variation);
       context.record(request);
       context.watchdog.watch(`the request ${routeText(message.route)}`);
       sendWebhookAlong();
@@ -201,24 +208,31 @@ export class Session {
     const isOwn = (call: CallEvent) => call.subject === name && call.effect === effect.name;
     const firstTry = calls.findIndex((call) => call.from === CLIENT && isOwn(call));
     const hasMetOtherRequest = calls.slice(firstTry).some((call) => call.from === CLIENT && !isOwn(call));
-    const hasFaultAtProvider = calls.some((call) => call.fault !== null && !isToOwnStore(call));
+    const hasFaultAtProvider = calls.some((call) => call.fault !== null && !isInternal(call));
     const hasTimePassed = time?.jumpMs !== undefined;
     const mayBeDecidedOtherwise = hasMetOtherRequest || hasFaultAtProvider || hasTimePassed;
     return hasFaultAtWorker(events) || !mayBeDecidedOtherwise;
   }
 
-  private eventFor(order: ClientOrder, verb: WritingVerb, message: Message, variation?: Variation): CallEvent {
+  private eventFor(
+    order: ClientOrder,
+    verb: WritingVerb,
+    message: Message,
+    receiver: Instance,
+    variation?: Variation,
+  ): CallEvent {
     const route = routeText({ ...message.route, path: pathOf(message) });
     return {
       ...BLANK_CALL,
       from: CLIENT,
       to: PROGRAM,
+      ...(this.context.spec.isSystem && { receiver: receiver.name }),
       label: isFirst(verb) ? `${route} for ${order.name}` : route,
       effect: order.effect.name,
       verb,
       subject: order.name,
       key: message.key,
-      incarnation: this.context.deployment.front.incarnation,
+      incarnation: receiver.incarnation,
       reply: NO_REPLY,
       variation: variation && (variation.key === undefined ? 'payload' : 'key'),
     };

@@ -57,10 +57,10 @@ export class SqlitePoints {
   };
 
   private async pass({ kind, database }: SqliteStep, { pid, caller }: Writer): Promise<void> {
-    const { faults, log, spec, site, path, scrubbed } = this.context;
+    const { faults, log, path, scrubbed } = this.context;
     const [callee, injectedBefore] = [scrubbed(database), faults.injectedCount];
     const isGone = () => procFile(`${pid}/cmdline`) === '';
-    const port = typeof spec.server?.port === 'number' ? spec.server.port : site.programPort;
+    const port = caller.isWorker ? this.context.deployment.front.host.port : caller.host.port;
     /** The thread goes on by itself, unless it is killed. */
     const open = ({ fault, exposure }: CallEvent) => {
       const number = exposure?.point?.replace(/.*#/, '');

@@ -4,9 +4,13 @@
  * - A write of the request is held, and the worker goes on. It may take the job before the request has committed.
  * - A call of a job is held, and another consumer goes on. It may take the same job.
  * - A call of a job is held, and a copy of the request is sent. It may queue the job again.
+ *
+ * In a system, a broker's delivery is the first call of a job, and a job may queue the next one. The replicas of a service also race
+ * by their timers: a call of one is held until another has had its turn.
  */
 
 import type { FaultName } from '../../harness/search/faults.ts';
+import { nearHorizonOf } from '../file/horizon.ts';
 import { allowed, formOf, hasReplicas, hasWorker } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn } from '../history/events.ts';
 import { firstJobCallIn, isJobCall } from '../history/jobs.ts';
@@ -25,6 +29,7 @@ interface Host extends RunParts {
 /** Who goes on while a call is held, as the ids of fault points have it. */
 const THE_WORKER = 'the worker';
 const ANOTHER_CONSUMER = 'another consumer';
+const ANOTHER_REPLICA = 'another replica';
 
 export class WorkerRaces {
   /** Two consumers were at work on jobs at the same time. */
@@ -43,6 +48,8 @@ export class WorkerRaces {
   private latestRequest: string | undefined;
   /** Set while the worker is paused. */
   private resume: (() => void) | undefined;
+  /** A consumer with a port cannot be paused, so its deliveries wait for this. */
+  private resumed: Promise<void> | undefined;
   private readonly offeredPlaces = new Set<string>();
   /** A run has at most one forced race. */
   private state: 'before race' | 'in race' | 'after race' = 'before race';
@@ -70,6 +77,7 @@ export class WorkerRaces {
    */
   async awaitResponses(): Promise<void> {
     const { context, openRequests } = this;
+    await this.resumed;
     const hasTimePassed = context.time?.jumpMs !== undefined;
     const isFree = context.polls.isLearningRoutine || this.state === 'in race' || hasTimePassed;
     if (openRequests.size === 0 || isFree || this.isHoldingPointless) return;
@@ -95,21 +103,27 @@ export class WorkerRaces {
 
   /** Suspends the worker's processes, as a busy machine may. They go on at `resumeWorker`, or if a request waits for them. */
   pauseWorker(): void {
-    this.resume ??= this.context.supervisor.pause(this.context.deployment.workers);
+    if (this.resume !== undefined) return;
+    const goOn = this.context.supervisor.pause(this.context.deployment.workers);
+    this.resumed = new Promise((resolve) => {
+      this.resume = () => resolve(goOn());
+    });
   }
 
   resumeWorker(): void {
     this.resume?.();
     this.resume = undefined;
+    this.resumed = undefined;
   }
 
   /**
-   * The run without faults has shown that the script waits for its job, so a hold only costs time. With a store it is still needed,
-   * since the job could overtake the script's statements.
+   * The run without faults has shown that the script or the request waits for its job, so a hold only costs time. With a store it is
+   * still needed outside a system, since the job's statements could take the numbers of the script's.
    */
   private get isHoldingPointless(): boolean {
     const { spec, deployment, root } = this.context;
-    return formOf(spec) === 'script' && deployment.stores.length === 0 && root?.waitsForJob === true;
+    const needsNoOrder = spec.isSystem || (formOf(spec) === 'script' && deployment.stores.length === 0);
+    return needsNoOrder && root?.waitsForJob === true;
   }
 
   /**
@@ -118,7 +132,7 @@ export class WorkerRaces {
    */
   holdIfDue(arrival: Arrival): Promise<void> | undefined {
     const { spec, faults, time, action } = this.context;
-    if (!hasWorker(spec) || !CAN_TELL_CALLERS || this.state !== 'before race') return undefined;
+    if (!(hasWorker(spec) || hasReplicas(spec)) || !CAN_TELL_CALLERS || this.state !== 'before race') return undefined;
     /** A call that comes again after a fault is a retry. It gets no points, since its first try has had the same rivals. */
     if (faults.injectedCount > 0 && this.offeredPlaces.has(arrival.place)) return undefined;
     this.offeredPlaces.add(arrival.place);
@@ -126,10 +140,11 @@ export class WorkerRaces {
     const offer = (companion: string, names: readonly FaultName[]) =>
       names.length === 0 ? undefined : faults.offer(withCompanion(arrival.place, companion), names);
 
-    if (!arrival.caller.isWorker) {
-      const mayHaveQueuedJob = arrival.isWrite && this.openRequests.size > 0;
-      return mayHaveQueuedJob && offer(THE_WORKER, rival) ? this.letWorkerOvertake(arrival) : undefined;
-    }
+    if (this.mayHaveQueuedJob(arrival) && offer(THE_WORKER, rival)) return this.letWorkerOvertake(arrival);
+    if (this.mayMeetReplica(arrival)) return offer(ANOTHER_REPLICA, rival) && this.raceWithReplica(arrival);
+    /** Without a timer of its own, a second consumer gets a job only from a second request. */
+    const mayTakeSameJob = !spec.isSystem || this.context.polls.hasRoutine(arrival.caller.service.name);
+    if (!arrival.caller.isWorker || !mayTakeSameJob) return undefined;
     /**
      * A delay lets the job's lease expire. For the consumers of one instance, `time-passes` at the call does that already, so
      * it is offered here only for a second instance.
@@ -140,6 +155,36 @@ export class WorkerRaces {
     if (due !== undefined) return this.raceWithConsumer(arrival, due === 'time-passes');
     const { sendCopy } = this;
     return sendCopy !== undefined && offer(COPY, rival) ? this.raceWithCopy(arrival, sendCopy) : undefined;
+  }
+
+  private mayHaveQueuedJob({ caller, isWrite }: Arrival): boolean {
+    if (!isWrite || !hasWorker(this.context.spec)) return false;
+    const isPublication = ({ from, sort, isRoutine }: CallEvent) =>
+      from === caller.name && sort === 'publish' && !isRoutine;
+    const hasPublished = this.context.spec.isSystem && callsIn(this.context.events).some(isPublication);
+    return hasPublished || (!caller.isWorker && this.openRequests.size > 0);
+  }
+
+  /** The call may come from a timer, and another replica has the same one. */
+  private mayMeetReplica({ caller: { service, hasOpenCall }, isDelivery }: Arrival): boolean {
+    const { spec, polls } = this.context;
+    return spec.isSystem && service.replicas > 1 && !hasOpenCall && !isDelivery && polls.hasRoutine(service.name);
+  }
+
+  /** Holds the call until another replica has sent the poll by which the caller has found its work, and has done its own. */
+  private raceWithReplica({ caller, label }: Arrival): Promise<void> {
+    const { log, events, scheduler, spec, deployment } = this.context;
+    log.noteInjection('rival', `it lets the other replicas of ${caller.service.name} go on while it holds ${label}`);
+    const others = deployment.replicasOf(caller.service.name).flatMap((each) => (each === caller ? [] : each.name));
+    const latestPoll = callsIn(events).findLast(({ from, isRoutine }) => from === caller.name && isRoutine);
+    const firstEvent = events.length;
+    const isSamePoll = ({ from, place }: CallEvent) => others.includes(from) && place === (latestPoll?.place ?? place);
+    const hasOtherPolled = () => callsIn(events.slice(firstEvent)).some(isSamePoll);
+    const { settleMs, repairMs, runMs } = spec.limits;
+    return this.racing(async () => {
+      await scheduler.hold({ mostMs: scheduler.isVirtual ? nearHorizonOf(spec) : repairMs, isOver: hasOtherPolled });
+      await scheduler.hold({ calmMs: settleMs, mostMs: runMs });
+    });
   }
 
   /** While a call of a job is held, every other consumer works on what the queue gives it. */

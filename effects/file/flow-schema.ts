@@ -20,7 +20,7 @@ const keep = z
     'Values of the response that later requests use as `{NAME}`. Each is found by a JSON pointer, by `header:NAME`, or by the text around it, as in `text:name="csrf" value="*"` or `header:Location /carts/*`.',
   );
 
-const step = z.strictObject({
+export const step = z.strictObject({
   ...request,
   ...MEANINGS,
   keep,
@@ -36,7 +36,7 @@ const step = z.strictObject({
     .describe('The name of an action. The step is taken just before that action, and not at the start.'),
 });
 
-const action = z.strictObject({
+export const action = z.strictObject({
   ...request,
   ...MEANINGS,
   keep,
@@ -79,7 +79,7 @@ const action = z.strictObject({
   without,
 });
 
-const invariant = z.strictObject({
+export const invariant = z.strictObject({
   ...request,
   run: command.optional().describe('A command, in place of `call`. What it prints is its response.'),
   sql,
@@ -99,7 +99,7 @@ const invariant = z.strictObject({
     ),
 });
 
-const database = z.strictObject({
+export const database = z.strictObject({
   kind: z.enum(['postgres', 'mysql']).describe('`postgres` or `mysql`. For `mysql`, the harness starts MariaDB.'),
   env: variable.optional().describe('The environment variable in which the program gets the URL.'),
   setup: command
@@ -116,9 +116,6 @@ const database = z.strictObject({
 });
 export type WrittenDatabase = z.infer<typeof database>;
 export type DatabaseKind = WrittenDatabase['kind'];
-
-/** The members that put a port of the harness before a store of the program. */
-export const STORES = ['database', 'redis'] as const;
 
 export const FLOW_MEMBERS = {
   redis: database

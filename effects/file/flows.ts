@@ -1,11 +1,12 @@
 /** The actions of a file, with its steps, books and invariants: their defaults, and what they must have in common. */
 import { nearestName } from '../../model/nearest-name.ts';
-import { STORES, type WrittenAction } from './flow-schema.ts';
+import type { WrittenAction } from './flow-schema.ts';
 import type { Problem } from './problem.ts';
-import type { EffectsFile } from './schema.ts';
 import {
   type Action,
   BUILT_IN,
+  type CoreFile,
+  databasesOf,
   flowPartsOf,
   hasWorker,
   isAskedFor,
@@ -19,11 +20,7 @@ const STATE_AFTER = { holds: 'held', makes: 'stands', undoes: 'gone' } as const;
 const CLAIMING = ['holds', 'makes', 'undoes'] as const;
 
 /** An action that says nothing makes the effect that has its name. The only action of a file makes all. */
-function claimsOf(
-  name: string,
-  action: WrittenAction,
-  { effects, books, actions = {} }: EffectsFile,
-): Action['claims'] {
+function claimsOf(name: string, action: WrittenAction, { effects, books, actions = {} }: CoreFile): Action['claims'] {
   const said = CLAIMING.flatMap((word) =>
     [action[word] ?? []].flat().map((each) => [each, STATE_AFTER[word]] as const),
   );
@@ -32,14 +29,15 @@ function claimsOf(
   return new Map(said.length > 0 ? said : implied.map((each) => [each, 'stands']));
 }
 
-export function flowsOf(file: EffectsFile): Pick<Spec, 'given' | 'actions' | 'books' | 'always'> {
-  const { given = [], actions = {}, books = {}, always = {}, effects } = file;
+export function flowsOf(file: CoreFile): Pick<Spec, 'given' | 'actions' | 'books' | 'always'> {
+  const { given = [], actions = {}, books = {}, always = {}, effects, services = {} } = file;
+  const isAtProvider = (at: string | undefined) => file.version < 3 || Object.hasOwn(services, at ?? '');
   return {
     given: given.map(({ at, once, before, ...step }, index) => ({
       name: `step-${index + 1}`,
       place: ['given', index],
-      routes: [routeFrom('do', step)],
-      at,
+      routes: [routeFrom('do', isAtProvider(at) ? step : { ...step, at })],
+      at: isAtProvider(at) ? at : undefined,
       once,
       before,
     })),
@@ -66,12 +64,19 @@ export function flowsOf(file: EffectsFile): Pick<Spec, 'given' | 'actions' | 'bo
       optional: effects[name]?.optional,
       atLeastOnce: (typeof list === 'string' ? undefined : list.atLeastOnce) ?? effects[name]?.atLeastOnce,
     })),
-    always: Object.entries(always).map(([name, { unchangedAfter, eventually, ...query }]) => ({
+    always: Object.entries(always).map(([name, { unchangedAfter, eventually, sum, ...query }]) => ({
       name,
       place: ['always', name],
-      routes: [routeFrom('list', query)],
+      routes: sum === undefined ? [routeFrom('list', query)] : [],
       unchangedAfter,
       eventually,
+      terms: sum?.map(({ value, once, ...term }, index) => ({
+        name,
+        place: ['always', name, 'sum', index],
+        routes: [routeFrom('list', term)],
+        value,
+        once,
+      })),
     })),
   };
 }
@@ -110,10 +115,12 @@ export function mayQueueJob({ routes }: Action, spec: Spec): boolean {
 }
 
 function checkStores(spec: Spec, problem: Problem): void {
-  const { database, server, version } = spec;
+  const { server, version } = spec;
+  const lacksDatabase = databasesOf(spec).length === 0;
   for (const { name, place = ['effects', name], routes } of [...spec.effects, ...flowPartsOf(spec)])
-    problem(database === undefined && routes.some(({ sql }) => sql), place, '"sql" needs a "database".', 'Add one.');
-  for (const store of STORES.filter((name) => spec[name] !== undefined)) {
+    problem(lacksDatabase && routes.some(({ sql }) => sql), place, '"sql" needs a "database".', 'Add one.');
+  /** In a system, a store is also reached by its name. */
+  for (const { name: store } of spec.isSystem ? [] : spec.installed) {
     problem(version === 1, [store], `Version 1 has no "${store}".`, 'Write "version": 2.');
     problem(server?.url !== undefined, [store], `A server that is running already has its ${store}.`, 'Give "run".');
     problem(
@@ -135,7 +142,7 @@ function checkStores(spec: Spec, problem: Problem): void {
 function checkClient(spec: Spec, problem: Problem): void {
   problem(spec.version === 1, ['client'], 'Version 1 has no "client".', 'Write "version": 2.');
   problem(
-    spec.written.serve?.run === undefined,
+    spec.kind !== 'serve' || spec.server?.run === undefined,
     ['client'],
     'A client needs a server that the harness starts.',
     'Write "serve" with "run".',
@@ -149,9 +156,17 @@ function checkClient(spec: Spec, problem: Problem): void {
   checkStores(spec, problem);
 }
 
+function checkSums({ written, actions }: Spec, problem: Problem): void {
+  for (const [name, invariant] of Object.entries(written.always ?? {}).filter(([, each]) => 'sum' in each)) {
+    const [other] = Object.keys(invariant).filter((field) => field !== 'sum');
+    problem(other !== undefined, ['always', name, other ?? ''], 'A sum has only terms.', 'Move it into a term.');
+    problem(actions.length === 0, ['always', name], 'A sum needs "actions".', 'See docs/guides/services.md.');
+  }
+}
+
 export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): void {
   const { actions, effects, books, services } = spec;
-  const lacksWorker = spec.written.workers !== undefined && !hasWorker(spec);
+  const lacksWorker = 'workers' in spec.written && !hasWorker(spec);
   problem(lacksWorker, ['workers'], 'The file has no "worker".', 'Add its command, or remove "workers".');
   const known = (
     written: string | undefined,
@@ -180,6 +195,7 @@ export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): vo
       'The file has no "actions".',
       'Remove it.',
     );
+  checkSums(spec, problem);
   if (actions.length === 0) return;
   problem(spec.server === undefined, ['actions'], 'Only a server has actions.', 'Write "serve" or "mcp".');
   for (const { name, at } of effects)
@@ -205,7 +221,7 @@ export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): vo
         `${name} needs exactly one way to be carried out.`,
         'Keep one, such as "call".',
       );
-      const isTool = spec.written.mcp !== undefined && at === undefined;
+      const isTool = spec.kind === 'mcp' && (at ?? route.at ?? spec.ownServices[0].name) === spec.ownServices[0].name;
       problem(
         route.method !== '' && route.run === undefined && isTool !== (route.method === TOOL),
         place,

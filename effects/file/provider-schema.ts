@@ -61,7 +61,7 @@ export const signing = z.strictObject({
 });
 export type Signing = z.infer<typeof signing>;
 
-const webhook = signing.extend({
+export const webhook = signing.extend({
   to: call.describe('The route of your program that takes the events.'),
   events: z
     .array(z.string())

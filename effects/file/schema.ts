@@ -70,7 +70,7 @@ const routeObject = z.strictObject({
 });
 const route = z.union([call, routeObject]).optional();
 
-const listObject = z.strictObject({
+export const listObject = z.strictObject({
   ...request,
   bind,
   absent: z
@@ -104,7 +104,7 @@ const listObject = z.strictObject({
   ...PROVIDER_LIST,
 });
 
-const bookObject = listObject.omit({ bind: true, absent: true }).extend({
+export const bookObject = listObject.omit({ bind: true, absent: true }).extend({
   amount: pointer
     .optional()
     .describe(
@@ -118,7 +118,7 @@ const bookObject = listObject.omit({ bind: true, absent: true }).extend({
     ),
 });
 
-const effect = z.strictObject({
+export const effect = z.strictObject({
   at: name
     .optional()
     .describe('The provider at which the effect happens. Without it, the effect happens in the program under test.'),
@@ -168,7 +168,7 @@ const effect = z.strictObject({
   without,
 });
 
-const service = z.strictObject({
+export const service = z.strictObject({
   env: variable.optional().describe("The environment variable in which the program gets the provider's base URL."),
   host: matching(/^[A-Za-z\d]([A-Za-z\d.-]*[A-Za-z\d])?$/, 'This is no host name', 'Write the name alone: "pay.test".')
     .optional()
@@ -198,7 +198,7 @@ const service = z.strictObject({
   ...PROVIDER_SERVICE,
 });
 
-const server = {
+export const server = {
   run: command.optional().describe('The command that starts the server.'),
   port: z
     .union([
@@ -229,7 +229,7 @@ const signs = z.array(z.union([z.int().min(0).max(255), z.string().min(1)])).opt
 export const effectsFileSchema = z.strictObject({
   $schema: z.string().optional().describe('The address of this schema, for an editor. The harness ignores it.'),
   format: z.literal(FORMAT).describe('It is always `composite-finality/effects`.'),
-  version: z.literal([1, 2]).describe('The version of this format. Write 2.'),
+  version: z.literal([1, 2]).describe('The version of this format. Version 3 has a schema of its own.'),
   guessed: z.array(z.string()).optional().describe('What `finality learn` guessed. Check each line, then delete it.'),
   run: command.optional().describe('The command of a program that calls providers, does one job and exits.'),
   serve: z

@@ -2,8 +2,9 @@
 
 import type { FaultName } from '../../harness/search/faults.ts';
 import type { LineOf } from '../../model/files/document.ts';
-import type { WrittenAction, WrittenInvariant, WrittenStep } from './flow-schema.ts';
+import type { DatabaseKind, WrittenAction, WrittenInvariant, WrittenStep } from './flow-schema.ts';
 import type { EffectsFile, SubjectKind, WrittenEffect, WrittenList, WrittenRoute, WrittenService } from './schema.ts';
+import type { SystemFile, WrittenInstalledService, WrittenMock, WrittenTerm } from './system-schema.ts';
 
 export const WRITING_VERBS = ['do', 'prepare', 'commit', 'abort', 'undo'] as const;
 export const VERBS = [...WRITING_VERBS, 'list', 'read'] as const;
@@ -27,6 +28,8 @@ export interface Route extends WrittenRoute, WrittenList, Pick<WrittenStep, 'kee
   readonly verb: Verb;
   readonly method: string;
   readonly path: string;
+  /** The user's own service, or the database, that gets it. By default that is the first one. */
+  readonly at?: string | undefined;
 }
 
 export interface Effect extends Omit<WrittenEffect, Verb> {
@@ -47,9 +50,16 @@ export interface Action extends Effect, Pick<WrittenAction, 'atMost' | 'retry' |
 }
 
 export type Step = Effect & Pick<WrittenStep, 'once' | 'before'>;
-export type Invariant = Effect & Pick<WrittenInvariant, 'unchangedAfter' | 'eventually'>;
+/** One query of a sum. */
+export type Term = Effect & Pick<WrittenTerm, 'value' | 'once'>;
 
-export interface Service extends WrittenService {
+export interface Invariant extends Effect, Pick<WrittenInvariant, 'unchangedAfter' | 'eventually'> {
+  /** Only of a sum, which has no route of its own. */
+  readonly terms?: readonly Term[] | undefined;
+}
+
+/** A provider, which the harness mocks. */
+export interface Service extends Omit<WrittenService, 'webhook'>, Pick<WrittenMock, 'webhook'> {
   readonly name: string;
   readonly effects: readonly Effect[];
 }
@@ -68,28 +78,54 @@ export const LIMITS = {
   repairMs: 10_000,
 };
 
-export type ServerSpec = NonNullable<EffectsFile['mcp']>;
+export type ServerSpec = NonNullable<EffectsFile['mcp']> & NonNullable<EffectsFile['serve']>;
 
-/** A part of the user's own code. The reader makes one of each of `run`, `serve`, `mcp`, `worker` and `services.NAME.run`. */
-export interface OwnService {
+export const hasPort = ({ port, url, run }: ServerSpec = {}): boolean =>
+  (port ?? url) !== undefined || run?.includes('{port}') === true;
+
+/** A part of the user's own code. */
+export interface OwnService extends Pick<ServerSpec, 'ready' | 'headers'> {
   readonly name: string;
   /** A server listens on a port, a worker takes its jobs from elsewhere, and a script makes its calls and exits. */
   readonly kind: 'server' | 'worker' | 'script';
   /** Undefined if it is running already, or if all actions are commands. */
   readonly run: string | undefined;
   readonly env: Readonly<Record<string, string>>;
+  readonly cwd?: string | undefined;
+  /** Only if the file gives its number. */
+  readonly port?: number | undefined;
   readonly replicas: number;
   /** Otherwise it stands for another machine, which no kill or power cut hits. */
   readonly hasFaults: boolean;
 }
 
-/** `run` stays, as the command of a file of hooks. */
-type Translated = 'serve' | 'mcp' | 'worker' | 'workers';
+/** A store or a broker, which the harness starts. */
+export interface InstalledService extends WrittenInstalledService {
+  readonly name: string;
+  /** Where the file has it. */
+  readonly place: readonly string[];
+}
+
+/** What all versions of the file have in common. Its `services` are only the mocks. */
+export interface CoreFile extends Omit<SystemFile, 'version' | 'services'>, Pick<EffectsFile, 'client'> {
+  readonly version: EffectsFile['version'] | SystemFile['version'];
+  readonly services?: Readonly<Record<string, Omit<Service, 'name' | 'effects'>>> | undefined;
+}
+
 type Completed = 'services' | 'effects' | 'limits' | 'given' | 'actions' | 'books' | 'always' | 'allow';
 
-export interface Spec extends Omit<EffectsFile, Translated | Completed> {
-  /** The first is the one that the client drives. */
+export interface Spec extends Omit<CoreFile, Completed> {
+  /**
+   * The file is of version 3. Each instance then has a host of its own, calls between services pass the harness, and a fault point is
+   * named by its edge. Older files keep the names that their saved failures have.
+   */
+  readonly isSystem: boolean;
+  /** The first is the one that the client drives, unless a request says otherwise. */
   readonly ownServices: readonly [OwnService, ...OwnService[]];
+  /** In the order in which they are started. */
+  readonly installed: readonly InstalledService[];
+  /** The command of a script, or of hooks. */
+  readonly run: string | undefined;
   /** Each fault that is not left out was asked for by its name. */
   readonly isSelected?: boolean;
   /** The faults that `--only` leaves out, and the file does not. */
@@ -111,12 +147,39 @@ export interface Spec extends Omit<EffectsFile, Translated | Completed> {
   /** The line of a member, by its JSON pointer. Absent if the file was not read from text. */
   readonly lineOf?: LineOf | undefined;
   /** The file as written. Once its client has been watched, it has that one's requests. */
-  readonly written: EffectsFile;
+  readonly written: EffectsFile | SystemFile;
   /** What was left out of those requests. */
   readonly clientNotes?: readonly string[];
 }
 
-export const hasWorker = ({ ownServices }: Spec): boolean => ownServices.some(({ kind }) => kind === 'worker');
+export const isDatabase = (service: InstalledService): service is InstalledService & { readonly kind: DatabaseKind } =>
+  service.kind === 'postgres' || service.kind === 'mysql';
+export const isBroker = ({ kind }: InstalledService): boolean => kind === 'rabbitmq' || kind === 'nats';
+export const databasesOf = ({ installed }: Pick<Spec, 'installed'>) => installed.filter(isDatabase);
+export const hasRedis = ({ installed }: Spec): boolean => installed.some(({ kind }) => kind === 'redis');
+
+/** Some part of the program takes jobs from a queue: a service without a port, or a consumer of a broker. */
+export const hasWorker = ({ ownServices, installed }: Spec): boolean =>
+  ownServices.some(({ kind }) => kind === 'worker') || installed.some(isBroker);
+
+/** The names of a service's instances in a system. */
+export const instanceNamesOf = ({ name, replicas }: OwnService): readonly string[] =>
+  replicas === 1 ? [name] : Array.from({ length: replicas }, (_, index) => `${name}-${index + 1}`);
+
+/** The service of this name, or else the first one. */
+export const ownServiceAt = (name: string | undefined, { ownServices }: Spec): OwnService =>
+  ownServices.find((each) => each.name === name) ?? ownServices[0];
+
+/** How the harness sends requests to that service. */
+export function serverAt(name: string | undefined, spec: Spec): ServerSpec {
+  const service = ownServiceAt(name, spec);
+  return service === spec.ownServices[0] ? (spec.server ?? {}) : { headers: service.headers };
+}
+
+/** The file names something by which a run could fail. */
+export const hasCheck = ({ effects, books, always, actions }: Spec): boolean =>
+  effects.length + books.length + always.length > 0 || actions.some(({ atMost }) => atMost !== undefined);
+
 export const hasReplicas = ({ ownServices }: Spec): boolean => ownServices.some(({ replicas }) => replicas > 1);
 
 /** The ports at which the program's connections get faults. */
@@ -132,12 +195,15 @@ export const variableOf = ({ env = {}, passEnv }: Spec, name: string): string | 
 
 export const routeOf = ({ routes }: Effect, verb: Verb): Route | undefined => routes.find((each) => each.verb === verb);
 
+/** A sum has one for each term. */
+export const queriesOf = (record: Invariant): readonly Effect[] => record.terms ?? [record];
+
 /** The effects of version 2, which are requests or queries of the harness. */
 export const flowPartsOf = ({ given, actions, books, always }: Spec): readonly Effect[] => [
   ...given,
   ...actions,
   ...books,
-  ...always,
+  ...always.flatMap(queriesOf),
 ];
 
 export const keptNamesOf = (spec: Spec): readonly string[] =>
@@ -157,7 +223,7 @@ export const isAskedFor = (fault: FaultName, spec: Spec, effect: Effect): boolea
   effect.without?.includes(fault) !== true &&
   (spec.without?.includes(fault) !== true || spec.unselected?.includes(fault) === true);
 
-export function routeFrom(verb: Verb, written: string | WrittenRoute | WrittenList): Route {
+export function routeFrom(verb: Verb, written: string | ((WrittenRoute | WrittenList) & Pick<Route, 'at'>)): Route {
   const route = typeof written === 'string' ? { call: written } : written;
   const [method = '', path = ''] = route.tool === undefined ? (route.call?.split(' ') ?? []) : [TOOL, route.tool];
   return { ...route, verb, method, path };

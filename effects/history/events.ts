@@ -63,8 +63,15 @@ export interface Branch {
   readonly step: 'start' | 'prepare' | 'commit' | 'rollback';
 }
 
+/**
+ * What one service of a system sends to another, or exchanges with a broker. A `read` is a GET or a HEAD, and a `call` any other
+ * request.
+ */
+export type MessageSort = 'read' | 'call' | 'publish' | 'deliver' | 'ack';
+
 /** What a statement does to its database. */
 export interface Access {
+  readonly isRedis?: true;
   readonly kind: StatementKind;
   /** The tables that it names; for Redis, the keys. */
   readonly tables: readonly string[];
@@ -120,6 +127,10 @@ export interface CallEvent extends Recorded {
   /** An instance of one of the user's services, the client, or a provider that sends a webhook. */
   readonly from: string;
   readonly to: string;
+  /** Only in a system: the instance that has got it, if it goes to one of the user's services. */
+  receiver?: string | undefined;
+  /** Only of the program's own calls: the place of its fault points. */
+  readonly place?: string;
   /** The method and path, or the text of a statement without its values. */
   readonly label: string;
   /** The effect or the action that it is for. */
@@ -171,7 +182,10 @@ export interface CallEvent extends Recorded {
   /** It has found a lock taken. The lock `lasts` if it never expires, and `lapses` if the harness then lets it expire. */
   lock?: 'lasts' | 'lapses';
 
-  // Only at a port under `allow`:
+  // Only between the services of a system. A delivery is `from` its consumer, which has asked for it, `to` the broker:
+  readonly sort?: MessageSort;
+
+  // Only at a port of an unknown protocol:
   /** What the bytes have to do with the order. */
   readonly exchange?: ExchangeKind;
 
@@ -259,8 +273,11 @@ export const isWebhook = ({ from, to }: CallEvent): boolean => to === PROGRAM &&
 /** It is an exchange at a port under `allow`. */
 export const isPortCall = ({ exchange }: CallEvent): boolean => exchange !== undefined;
 
-/** It goes to a store or a broker of the program's own, and not to a provider. */
-export const isToOwnStore = (call: CallEvent): boolean => call.isStatement === true || isPortCall(call);
+/** It goes to a store, a broker or another service of the program's own, and not to a provider. */
+export const isInternal = (call: CallEvent): boolean =>
+  call.isStatement === true || isPortCall(call) || call.sort !== undefined;
+
+export const isToRedis = ({ access }: CallEvent): boolean => access?.isRedis === true;
 
 export const isCrash = (event: Event): boolean => event.type === 'note' && event.kind === 'crash';
 

@@ -118,6 +118,15 @@ export interface RecordReading {
 export interface InvariantReading {
   readonly name: string;
   readonly value: unknown;
+  /** Only of a sum, whose value is the total of these. */
+  readonly terms?: readonly TermReading[];
+}
+
+export interface TermReading {
+  /** The query, and the service that has answered it. */
+  readonly text: string;
+  /** A decimal number. Undefined if the query needs a value that its customer does not have. */
+  readonly value?: string;
 }
 
 export interface Span {

@@ -1,5 +1,5 @@
 /** What a history shows of the worker's jobs: where each was taken and acknowledged. It knows no queue library, only statements. */
-import { type CallEvent, callsIn, type Event, isCrash, isOwnCall, isRestart } from './events.ts';
+import { type CallEvent, callsIn, type Event, isCrash, isOwnCall, isRestart, isToRedis } from './events.ts';
 import { hasFoundNothing, hasWritten, isBookkeeping, shareTable } from './statements.ts';
 import { sentAt, timeOf } from './time.ts';
 
@@ -17,8 +17,8 @@ export const isJobCall = (call: CallEvent): boolean =>
   call.isOfWorker === true && call.isRoutine !== true && !isBookkeeping(call);
 
 /** A call that makes or reads no effect, and that has gone well, may be a ping or a poll. */
-export const isTellingProviderCall = ({ isStatement, verb, fault, exchange }: CallEvent): boolean =>
-  isStatement !== true && (verb !== null || fault !== null || exchange === 'order');
+export const isTellingProviderCall = ({ isStatement, verb, fault, exchange, sort }: CallEvent): boolean =>
+  isStatement !== true && (verb !== null || fault !== null || exchange === 'order' || sort !== undefined);
 
 export const isWorkerCrash = (event: Event): boolean =>
   event.type === 'note' && isCrash(event) && event.isOfWorker === true;
@@ -124,7 +124,7 @@ function acknowledgementOf(
   events: readonly Event[],
 ): CallEvent | undefined {
   /** In Redis a queue has several keys, such as one for the jobs that are under way. */
-  const isInQueue = (call: CallEvent) => call.to === taken.to && (call.to === 'redis' || shareTable(call, taken));
+  const isInQueue = (call: CallEvent) => call.to === taken.to && (isToRedis(call) || shareTable(call, taken));
   const queueWrites = work.filter((call) => isInQueue(call) && hasWritten(call, events));
   const removal = queueWrites.findLast(removesItem);
   if (removal !== undefined) return removal;
@@ -132,7 +132,7 @@ function acknowledgementOf(
   const firstEffect = work.findIndex((call) => !call.isStatement || (hasWritten(call, events) && !isInQueue(call)));
   const followsEffect = (call: CallEvent) => firstEffect >= 0 && work.indexOf(call) > firstEffect;
   const isKeptElsewhere = queueWrites.some(
-    (write) => !followsEffect(write) && (write.to !== 'redis' || REDIS_ADDITION.test(write.label)),
+    (write) => !followsEffect(write) && (!isToRedis(write) || REDIS_ADDITION.test(write.label)),
   );
   if (removesItem(taken) && !isKeptElsewhere) return taken;
   return queueWrites.findLast(followsEffect);

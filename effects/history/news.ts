@@ -3,9 +3,10 @@ import { type CallEvent, changesIn, type Event, isOwnCall } from './events.ts';
 import { isJobCall } from './jobs.ts';
 import { hasChangedRows, hasFoundNothing, reportsChangedRows } from './statements.ts';
 
-/** Whether a provider, a database or Redis has changed something, or a server under `allow` may have. */
+/** Whether a provider, a database or Redis has changed something, or another service or a broker may have. */
 export function isChange(event: Event): boolean {
   if (changesIn(event).length > 0 || (event.type === 'call' && event.exchange === 'order')) return true;
+  if (event.type === 'call' && event.sort !== undefined) return event.sort !== 'read' && event.isRoutine !== true;
   const response = event.type === 'call' ? event.response : undefined;
   if (response === undefined || response.kind === 'lost') return false;
   const isOkWithoutCount = response.kind === 'ok' && response.rowCount === undefined;
@@ -15,6 +16,7 @@ export function isChange(event: Event): boolean {
 /** A call without a fault and without a change at a provider can be news the first time that it comes. */
 function isNewsOnce(call: CallEvent): boolean {
   if (call.exchange !== undefined) return call.exchange === 'order' || call.exchange === 'push';
+  if (call.sort !== undefined) return call.isRoutine !== true;
   if (call.isStatement !== true) return call.verb !== null;
   if (call.isRoutine === true) return hasChangedRows(call);
   return isChange(call) || (isJobCall(call) && !hasFoundNothing(call));

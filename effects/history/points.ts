@@ -17,8 +17,10 @@ export interface FaultPoint {
 const SCOPE = /^([^/ (]*)\//;
 /** A companion follows the last bracket of a statement, whose text may have an "and" of its own. */
 const COMPANION = / and ([^()]*)$/;
-const STATEMENT = /^(sql|redis)\((.*)\)$/s;
-const EXCHANGE = /^port\((\d+), (?:(order|shared|push|sequel)|\d+ bytes)\)$/;
+/** In a system, a place begins with its edge: `orders>wallet POST /debit`. */
+const EDGE = /^([\w-]+)>([\w-]+) /;
+const STATEMENT = /^(?:[\w-]+>[\w-]+ )?(sql|redis)\((.*)\)$/s;
+const EXCHANGE = /^(?:[\w-]+>[\w-]+ )?port\((\d+), (?:(order|shared|push|sequel)|\d+ bytes)\)$/;
 
 /** The id without its number, which is the same for all tries of one call: `charge.do#2` becomes `charge.do`. */
 export const callOfPoint = (id: string): string => id.replace(/#\d+$/, '');
@@ -38,8 +40,12 @@ export const inScope = (scope: string, place: string): string => (scope === '' ?
 
 export const withCompanion = (place: string, companion: string): string => `${place} and ${companion}`;
 
-export const placeOfStatement = (store: string, label: string): string =>
-  `${store === 'redis' ? 'redis' : 'sql'}(${label})`;
+export const placeOfStatement = (protocol: 'sql' | 'redis', label: string): string => `${protocol}(${label})`;
+
+export const onEdge = (from: string, to: string, place: string): string => `${from}>${to} ${place}`;
+
+/** The two services between which a place lies, as `orders>wallet`. Undefined outside a system, and at a provider. */
+export const edgeAt = (place: string): string | undefined => EDGE.exec(place)?.[0].trimEnd();
 
 /** Undefined if the place is no statement. */
 export function statementAt(place: string): { readonly isSql: boolean; readonly label: string } | undefined {

@@ -42,9 +42,9 @@ export const hasReturnedRows = ({ kind, rowCount, isBlank }: StatementResponse):
   kind === 'value' && rowCount !== 0 && isBlank !== true;
 
 /** This tells a write of SQL that has done work from the same one as a poll. One without a table may only have taken a lock. */
-export function hasChangedRows({ to, access, response }: CallEvent): boolean {
+export function hasChangedRows({ access, response }: CallEvent): boolean {
   if (access?.kind !== 'write' || response === undefined) return false;
-  return reportsChangedRows(response) || (to !== 'redis' && access.tables.length > 0 && hasReturnedRows(response));
+  return reportsChangedRows(response) || (!access.isRedis && access.tables.length > 0 && hasReturnedRows(response));
 }
 
 /** Two statements name one table of one database. */

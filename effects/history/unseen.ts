@@ -13,13 +13,20 @@ const MET = {
   'short-horizon':
     'what the program does later than {length} after a fault: it began a loop of short sleeps, of which the clock followed only a part',
   'inner-port':
-    'faults at calls between the processes of the program: one listens on {port}, which the file does not name',
+    'faults at calls between the processes of the program: one listens on {port}, which the file does not name. Version 3 of the file describes each as a service',
+  'unnamed-port': 'faults at calls to {service} on {port}, which the file does not name',
+  'unknown-protocol':
+    "faults at most messages to {service}, which are not HTTP/1: only those with the order's id, or else the first few, get them",
+  'sum-unread':
+    'the sum {sum} in the runs in which a customer never got a value that a term needs: read that term by {order}, or for all customers',
+  'no-replica': 'a race between two instances of {services}: if several are deployed, write "replicas": 2',
+  'broker-restart': 'a restart of {broker}, which loses what is not durable: write "has": [restart]',
   'port-without-faults': 'faults at port {port} ("allow"): none was injected there',
   'port-left-out': 'faults at port {port} ("allow"): {why}',
   socket: 'faults at the socket {path} ("allow"): only ports get them',
   'counted-by-responses':
     'a second {effect} under the same id: only the responses of {service} were counted. Add a book of that name, which reads its records',
-  'never-killed': 'a restart of {service}: no kill hits a service with "run"',
+  'never-killed': 'a restart of {service}: only in version 3 of the file does a kill hit a service with "run"',
   'sqlite-unwatched': 'races and kills at the transactions of SQLite, since {why}',
   'sqlite-lock-kept':
     'races and kills at the later transactions of SQLite in {database}: the program never gave up its write lock, as under locking_mode=exclusive',

@@ -35,8 +35,9 @@ export function writersOf(
   const mayTouchRecord = (write: CallEvent) => touchesOneOf(tables, write) || write.access?.tables.length === 0;
   /** Without an SQL query, nothing says in which table the effect is kept. Then every write counts, except for polls. */
   const writesOfEffect = sql === undefined ? writes.filter((write) => !isPoll(write)) : writes.filter(mayTouchRecord);
-  /** Such an effect may also be kept behind a port under `allow`. */
-  const messages = sql === undefined ? callsIn(events).filter(({ exchange }) => exchange === 'order') : [];
+  /** Such an effect may also be kept behind a port under `allow`, or in the files of another service. */
+  const mayBeKeptBehind = (call: CallEvent) => call.exchange === 'order' || (call.sort === 'call' && !isPoll(call));
+  const messages = sql === undefined ? callsIn(events).filter(mayBeKeptBehind) : [];
   return [...writesOfEffect.flatMap((write) => [write, ...commitsOf(write, events)]), ...messages];
 }
 

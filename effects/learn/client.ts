@@ -30,13 +30,14 @@ function claimsOf({ flow, changes }: Sketch, { effects, books }: Spec): Claims {
 
 /** The secrets that the client has sent are under `env` of the result. */
 export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed<Spec>> {
-  if (spec.written?.client === undefined) return parsed(spec);
-  const { client, actions: added = {}, ...file } = spec.written;
+  const { written } = spec;
+  if (written.version === 3 || written.client === undefined) return parsed(spec);
+  const { client, actions: added = {}, ...file } = written;
   const run: Runner = (members, open) =>
     played(place, { ...file, ...members, env: { ...members.env, ...file.env } }, { open });
   const recording = await watched(run, client);
   if (!recording.ok) return recording;
-  const sketch = await rehearsed(run, recording.value, spec.written);
+  const sketch = await rehearsed(run, recording.value, written);
   const { templates, flow, doubts } = sketch;
   if (doubts.length > 0) return refused('/client', withoutValues(doubts.join('; '), templates.secrets), REMEDY);
   const members = membersOf(sketch, claimsOf(sketch, spec), file);

@@ -66,8 +66,8 @@ function asked(context: RunContext, label: string): (status: number) => void {
 }
 
 /** Runs the client, which reaches the server through a port of the harness. */
-export async function watch({ context, server, deliveries }: Session, command: string): Promise<readonly Exchange[]> {
-  const { network, programPort } = context.site;
+export async function watch({ context, deliveries }: Session, command: string): Promise<readonly Exchange[]> {
+  const { network, port } = context.deployment.front.host;
   const exchanges: Exchange[] = [];
   let begun = 0;
   let delivered = Promise.resolve();
@@ -77,7 +77,7 @@ export async function watch({ context, server, deliveries }: Session, command: s
     await delivered;
     const [from, isAlone, turn] = [context.events.length, begun === exchanges.length, ++begun];
     const answered = asked(context, `${method} ${url}`);
-    const socket = await network.connect(typeof server.port === 'number' ? server.port : programPort);
+    const socket = await network.connect(port);
     const reply = await new Promise<IncomingMessage>((resolve, reject) => {
       request({ method, path: url, headers, maxHeaderSize: MAX_HEADER_BYTES, createConnection: () => socket }, resolve)
         .on('error', reject)

@@ -18,6 +18,7 @@ interface Host {
   readonly time: Time | undefined;
   readonly phase: Phase | undefined;
   readonly faults: {
+    readonly isQuerying: boolean;
     noticeCaller(arrival: Arrival): void;
     offer(place: string, faults: readonly MessageFault[]): MessageFault | undefined;
     latestId(place: string): string | undefined;
@@ -61,7 +62,10 @@ export class FaultPath {
 
   /** The event of a message that is being sent now. */
   eventOf({ caller, callee, label }: Pick<Message, 'caller' | 'callee' | 'label'>): CallEvent {
-    const { name: from, isWorker: isOfWorker, incarnation } = caller;
+    const { name: from, incarnation } = caller;
+    const { spec, phase, faults } = this.run;
+    /** In a system, any service may do the work that follows a response. */
+    const isOfWorker = caller.isWorker || (spec.isSystem && phase === 'background' && !faults.isQuerying);
     return {
       ...BLANK_CALL,
       from,
@@ -69,7 +73,7 @@ export class FaultPath {
       label,
       isOfWorker,
       incarnation,
-      phase: this.run.phase,
+      phase,
       sentAt: preciseTime(),
     };
   }
@@ -87,9 +91,9 @@ export class FaultPath {
     if (admitted === undefined) return undefined;
     const { facts, isSpared = false } = admitted;
     const faults = allowed(admitted.faults, run.spec, effect);
-    const fault = isSpared ? null : this.faultFor(message, facts?.subject ?? '', faults);
+    const fault = isSpared ? null : this.faultFor(message, { ...sent, ...facts }, faults);
     const exposure = { point: isSpared ? undefined : run.faults.latestId(place), isExcluded: faults.length === 0 };
-    const event: CallEvent = { ...sent, ...facts, fault, exposure, ...(fault && { outcome: 'unknown' }) };
+    const event: CallEvent = { ...sent, ...facts, place, fault, exposure, ...(fault && { outcome: 'unknown' }) };
     if (facts !== undefined) run.record(event);
     await this.inject(
       fault === null ? NO_FAULT : MESSAGE_FAULTS[fault],
@@ -115,15 +119,19 @@ export class FaultPath {
   }
 
   /** The fault of this try: that of the schedule, or one that still lasts for this place and order. */
-  private faultFor(message: Message, order: string, faults: readonly MessageFault[]): MessageFault | null {
+  private faultFor(
+    message: Message,
+    { subject: order, isOfWorker }: CallEvent,
+    faults: readonly MessageFault[],
+  ): MessageFault | null {
     const { run } = this;
-    const { place, caller } = message;
+    const { place } = message;
     const outage = this.outages.get(`${place} ${order}`);
     const lasts = outage !== undefined && ++outage.tries <= outage.mostTries && run.now() < outage.until;
     if (outage !== undefined && !lasts) this.outlasted.add(place);
     run.faults.noticeCaller(message);
     const due = run.faults.offer(place, lasts ? [] : faults);
-    if (due !== undefined && MESSAGE_FAULTS[due].lasts === true) this.beginOutage(place, order, due, caller.isWorker);
+    if (due !== undefined && MESSAGE_FAULTS[due].lasts === true) this.beginOutage(place, order, due, isOfWorker);
     const fault = (lasts ? outage.fault : due) ?? null;
     if (fault !== null) run.disturbed(isSlow(MESSAGE_FAULTS[fault]) ? run.spec.limits.slowMs : 0);
     return fault;

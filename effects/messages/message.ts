@@ -1,4 +1,4 @@
-/** A *message* is whatever an instance sends through the harness: a call, a statement, some bytes at a port, or a write to SQLite. */
+/** A *message* is whatever an instance sends through the harness: a call, a statement, a publication, some bytes at a port, or a write to SQLite. */
 
 import type { CallFault, MessageFault } from '../../harness/search/faults.ts';
 import type { Wait } from '../clock/time.ts';
@@ -14,6 +14,8 @@ export interface Arrival {
   /** As a report has it. */
   readonly label: string;
   readonly isWrite: boolean;
+  /** A broker hands it to its caller, which begins a job. */
+  readonly isDelivery?: boolean;
   /** Whether its caller has closed the connection. */
   isGone(): boolean;
   /** Its thread waits inside a write lock, which any query or other request may need. So it is held only for a prompt rival. */

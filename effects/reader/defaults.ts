@@ -1,25 +1,24 @@
 /** Fills in what an effects file leaves to defaults and presets. */
 
-import { STORES } from '../file/flow-schema.ts';
 import { flowsOf } from '../file/flows.ts';
-import { type EffectsFile, type PresetName, SUBJECT_KINDS, type WrittenEffect } from '../file/schema.ts';
+import type { EffectsFile, PresetName, WrittenEffect } from '../file/schema.ts';
 import {
+  type CoreFile,
   type Effect,
   EVENTS_PATH,
   isFirst,
   LIMITS,
-  type OwnService,
   type Route,
   routeFrom,
   routeText,
-  type ServerSpec,
   type Service,
   type Spec,
   TOOL,
   VERBS,
 } from '../file/spec.ts';
-import { PROGRAM } from '../history/events.ts';
+import type { SystemFile } from '../file/system-schema.ts';
 import { PRESETS, presetAt } from '../provider/presets/index.ts';
+import { translated } from './services.ts';
 
 const firstPaths = (routes: readonly Route[]): readonly string[] =>
   routes.filter(({ verb }) => isFirst(verb)).map(({ path }) => path);
@@ -32,7 +31,7 @@ const impliedBy = (routes: readonly Route[]): PresetName | undefined =>
 const WEBHOOK_PATH = /^[^:]*(webhook|\bhooks?\b|\bipn\b|callback)[^:]*$/i;
 
 /** A commit and an abort that are sent to a webhook are events, if a `list` can tell what became of them. */
-function routesIn(written: WrittenEffect, version: EffectsFile['version']): readonly Route[] {
+function routesIn(written: WrittenEffect, version: CoreFile['version']): readonly Route[] {
   const isHook = (path: string) => WEBHOOK_PATH.test(path) || (version > 1 && EVENTS_PATH.test(path));
   const routes = VERBS.flatMap((verb) => (written[verb] === undefined ? [] : [routeFrom(verb, written[verb])]));
   const atHooks = routes.filter(({ verb, path }) => (verb === 'commit' || verb === 'abort') && isHook(path));
@@ -44,13 +43,13 @@ function routesIn(written: WrittenEffect, version: EffectsFile['version']): read
 const shapeOf = (route: string): string => route.replace(/\?.*/, '').replace(/:\w+|\{\w+\}/g, ':');
 
 /** The shapes of the routes that the file itself gives to a service. */
-function namedAt({ effects, services = {}, version }: EffectsFile, service: string): readonly string[] {
+function namedAt({ effects, services = {}, version }: CoreFile, service: string): readonly string[] {
   const ofEffects = Object.values(effects).flatMap((each) => (each.at === service ? routesIn(each, version) : []));
   const { routes, replies } = services[service] ?? {};
   return [...ofEffects.map(routeText), ...Object.keys({ ...routes, ...replies })].map(shapeOf);
 }
 
-function effectFrom(name: string, written: WrittenEffect, file: EffectsFile): Effect {
+function effectFrom(name: string, written: WrittenEffect, file: CoreFile): Effect {
   const own = routesIn(written, file.version);
   const preset = written.at === undefined ? undefined : (file.services?.[written.at]?.preset ?? impliedBy(own));
   const paths = firstPaths(own);
@@ -72,25 +71,8 @@ function effectFrom(name: string, written: WrittenEffect, file: EffectsFile): Ef
   return { ...kind.members, ...written, name, routes };
 }
 
-function ownServicesOf(file: EffectsFile, server: ServerSpec | undefined): Spec['ownServices'] {
-  const { run = file.run, port, env = {} } = server ?? {};
-  const portVariable = typeof port === 'string' ? { [port.slice('env:'.length)]: '{port}' } : {};
-  const usual = { kind: 'server', env: {}, replicas: 1, hasFaults: true } as const;
-  const first: OwnService = {
-    ...usual,
-    name: PROGRAM,
-    kind: server ? 'server' : 'script',
-    run,
-    env: { ...env, ...portVariable },
-  };
-  const further: OwnService[] = [
-    { ...usual, name: 'worker', kind: 'worker', run: file.worker, env, replicas: file.workers ?? 1 },
-    ...Object.entries(file.services ?? {}).map(([name, each]) => ({ ...usual, name, run: each.run, hasFaults: false })),
-  ];
-  return [first, ...further.filter((each) => each.run !== undefined)];
-}
-
-export function specOf(file: EffectsFile): Spec {
+export function specOf(asWritten: EffectsFile | SystemFile): Spec {
+  const { core: file, ...parts } = translated(asWritten);
   const effects = Object.entries(file.effects).map(([name, written]) => effectFrom(name, written, file));
   const services = Object.entries(file.services ?? {}).map(([name, written]): Service => {
     const own = effects.filter(({ at }) => at === name);
@@ -106,11 +88,7 @@ export function specOf(file: EffectsFile): Spec {
       effects: own,
     };
   });
-  const kind = SUBJECT_KINDS.find((each) => file[each] !== undefined) ?? (file.actions ? 'serve' : 'run');
-  /** Actions that are commands need no server. */
-  const program = file[kind] ?? (file.actions && {});
-  const server = typeof program === 'object' ? program : undefined;
-  const urls = STORES.flatMap((name) => (file[name]?.env === undefined ? [] : [[file[name].env, `{${name}.url}`]]));
+  const urls = parts.installed.flatMap(({ name, env }) => (env === undefined ? [] : [[env, `{${name}.url}`]]));
   return {
     ...file,
     ...flowsOf(file),
@@ -119,10 +97,9 @@ export function specOf(file: EffectsFile): Spec {
     exemptPorts: (file.allow ?? []).flatMap((each) =>
       typeof each === 'object' && each.faults === false ? each.port : [],
     ),
-    written: file,
-    ownServices: ownServicesOf(file, server),
-    kind,
-    server,
+    written: asWritten,
+    isSystem: file.version === 3,
+    ...parts,
     services,
     effects,
     limits: { ...LIMITS, ...(file.limits as Partial<typeof LIMITS>) },

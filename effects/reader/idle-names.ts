@@ -1,6 +1,6 @@
 /** What a valid file names although no run could use it: unknown placeholders, and members in a place where they do nothing. */
 
-import { isObject, placeholdersIn } from '../../io/values.ts';
+import { isObject, memberAt, placeholdersIn } from '../../io/values.ts';
 import { misspeltName } from '../../model/nearest-name.ts';
 import { MEANING_NAMES } from '../file/answer-schema.ts';
 import { isPartOf, type Lookups, nearestOf, type Path } from '../file/lookups.ts';
@@ -8,6 +8,7 @@ import { PROVIDER_EFFECT, PROVIDER_ROUTE } from '../file/provider-schema.ts';
 import {
   type Effect,
   flowPartsOf,
+  isDatabase,
   isFirst,
   isQuotedCode,
   keptNamesOf,
@@ -16,7 +17,10 @@ import {
   type Spec,
 } from '../file/spec.ts';
 
-const DATABASE_PARTS = ['url', 'host', 'port', 'name', 'user', 'password'].map((part) => `database.${part}`);
+const ADDRESS_PARTS = ['url', 'host', 'port'];
+const DATABASE_PARTS = [...ADDRESS_PARTS, 'name', 'user', 'password'];
+
+const placeholdersOf = (service: string, parts: readonly string[]) => parts.map((part) => `${service}.${part}`);
 
 export function reportIdleNames(spec: Spec, lookups: Lookups): void {
   const variables = [...Object.keys(spec.env ?? {}), ...(spec.passEnv ?? [])];
@@ -26,16 +30,20 @@ export function reportIdleNames(spec: Spec, lookups: Lookups): void {
     'here',
     'port',
     ...(spec.version > 1 ? ['schedule', ...variables.map((name) => `env.${name}`)] : []),
-    ...(spec.database === undefined ? [] : DATABASE_PARTS),
-    ...(spec.redis === undefined ? [] : ['redis.url', 'redis.host', 'redis.port']),
+    ...spec.installed.flatMap((each) => placeholdersOf(each.name, isDatabase(each) ? DATABASE_PARTS : ADDRESS_PARTS)),
+    ...(spec.isSystem ? spec.ownServices : []).flatMap(({ name, kind }) =>
+      placeholdersOf(name, kind === 'server' ? [...ADDRESS_PARTS, 'dir'] : ['dir']),
+    ),
     ...spec.services.map(({ name }) => `${name}.url`),
   ];
   const check = (path: Path, template: unknown, known = usual) => checkPlaceholders(lookups, path, template, known);
   for (const member of ['run', 'client', 'worker', 'setup', 'recover', 'cwd'] as const)
-    check([member], spec.written[member]);
+    check([member], memberAt(spec.written, [member]));
   check(['env'], spec.env);
-  for (const member of ['run', 'env'] as const) check([spec.kind, member], spec.server?.[member]);
-  check(['database', 'setup'], spec.database?.setup);
+  if (spec.isSystem)
+    for (const { name, run, env, cwd } of spec.ownServices) check(['services', name], { run, env, cwd });
+  else for (const member of ['run', 'env'] as const) check([spec.kind, member], spec.server?.[member]);
+  for (const { place, setup } of spec.installed) check([...place, 'setup'], setup);
   const inFlows = [...usual, 'key', 'order.uuid', ...keptNamesOf(spec)];
   check([spec.kind, 'headers'], spec.server?.headers, inFlows);
   for (const { place = [], routes } of flowPartsOf(spec))

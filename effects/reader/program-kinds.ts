@@ -68,9 +68,15 @@ function checkServer(spec: Spec, problem: Problem): void {
   const { kind, server: { run, url } = {} } = spec;
   const hasActions = spec.actions.length > 0 || spec.client !== undefined;
   problem(spec.keyForm !== undefined && spec.key === undefined, ['keyForm'], 'No key is sent.', 'Add "key".');
-  checkSigning(spec.server?.sign ?? {}, [kind, 'sign'], problem);
-  problem(spec.written.mcp?.sign !== undefined, [kind, 'sign'], 'Calls of tools are not signed.', 'Remove it.');
-  problem((run === undefined) === (url === undefined), [kind], 'It needs either "run" or "url".', 'Keep one of them.');
+  const here = spec.isSystem ? ['services', spec.ownServices[0].name] : [kind];
+  checkSigning(spec.server?.sign ?? {}, [...here, 'sign'], problem);
+  problem(
+    kind === 'mcp' && spec.server?.sign !== undefined,
+    [...here, 'sign'],
+    'Calls of tools are not signed.',
+    'Remove it.',
+  );
+  problem((run === undefined) === (url === undefined), here, 'It needs either "run" or "url".', 'Keep one of them.');
   problem(
     url !== undefined && spec.services.length > 0,
     ['services'],

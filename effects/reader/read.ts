@@ -1,6 +1,6 @@
 /** Reads an effects file: its schema, then what the parts must have in common. */
 import type * as z from 'zod';
-import { pointedAt } from '../../io/values.ts';
+import { isObject, pointedAt } from '../../io/values.ts';
 import type { DocumentKind, LineOf } from '../../model/files/document.ts';
 import { type InputProblem, LIMITS, type Parsed, parsed, pointerOf } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
@@ -11,6 +11,7 @@ import { effectsFileSchema, SUBJECT_KINDS } from '../file/schema.ts';
 import {
   type Effect,
   flowPartsOf,
+  hasCheck,
   isFirst,
   isLocal,
   providersOf,
@@ -20,9 +21,11 @@ import {
   type Spec,
   TOOL,
 } from '../file/spec.ts';
+import { REPLACED_FIELDS, systemSchemaFor } from '../file/system-schema.ts';
 import { specOf } from './defaults.ts';
 import { PROGRAM_KINDS } from './program-kinds.ts';
 import { checkProvider } from './provider-checks.ts';
+import { checkSystem } from './system-checks.ts';
 
 export const EFFECTS_FILE: DocumentKind<Spec> = {
   name: 'effects file',
@@ -34,16 +37,20 @@ export const EFFECTS_FILE: DocumentKind<Spec> = {
 
 /** `isOfHooks`: their calls take the place of actions. */
 export function readSpec(value: unknown, lineOf?: LineOf, { isOfHooks = false } = {}): Parsed<Spec> {
-  const read = effectsFileSchema.safeParse(value);
+  const misplaced = fieldsOfOtherVersion(value);
+  if (misplaced.length > 0) return { ok: false, problems: misplaced };
+  const schema = pointedAt(value, '/version') === 3 ? systemSchemaFor(value) : effectsFileSchema;
+  const read = schema.safeParse(value);
   if (!read.success) {
     const issues = read.error.issues.flatMap(specific);
-    return { ok: false, problems: issues.flatMap((issue) => problemsWithNearest(issue, value)) };
+    return { ok: false, problems: issues.flatMap((issue) => problemsWithNearest(issue, value, schema)) };
   }
   const spec = { ...specOf(read.data), lineOf };
   const problems: InputProblem[] = [];
   const problem: Problem = (isSo, path, reason, remedy) => {
     if (isSo) problems.push({ pointer: pointerOf(path), reason, remedy });
   };
+  if (spec.written.version === 3) checkSystem(spec, spec.written, problem);
   checkSubject(spec, problem);
   checkFlows(spec, problem, isOfHooks);
   checkPayloads(spec, problem);
@@ -53,6 +60,23 @@ export function readSpec(value: unknown, lineOf?: LineOf, { isOfHooks = false } 
   for (const [index, name] of (spec.allOrNone ?? []).entries())
     problem(!has(counted, name), ['allOrNone', index], `There is no effect "${name}".`, oneOf(counted, name));
   return problems.length === 0 ? parsed(spec) : { ok: false, problems };
+}
+
+/** A file of version 3 may still have a field of version 2, and one of version 2 may describe its services as version 3 does. */
+function fieldsOfOtherVersion(file: unknown): readonly InputProblem[] {
+  if (!isObject(file)) return [];
+  if (file.version === 3)
+    return Object.entries(REPLACED_FIELDS)
+      .filter(([field]) => field in file)
+      .map(([field, instead]) => ({
+        pointer: `/${field}`,
+        reason: `Version 3 has no "${field}".`,
+        remedy: `Write ${instead}.`,
+      }));
+  const services = isObject(file.services) ? Object.values(file.services) : [];
+  const isSystem = services.some((each) => isObject(each) && ('kind' in each || 'replicas' in each));
+  const reason = 'Only version 3 has services with "kind" or "replicas".';
+  return isSystem ? [{ pointer: '/version', reason, remedy: 'Write "version": 3.' }] : [];
 }
 
 /** Of a union, the issues of the alternative that has the right type; of a bad member name, what is wrong with it. */
@@ -80,30 +104,37 @@ const nearest = (written: string, known: readonly string[]): string =>
   known.length < 2 ? '' : `The nearest known name is "${nearestName(written, known)}". `;
 
 /** An unknown word of a list, such as a fault, comes with the nearest one of that list. */
-function problemsWithNearest(issue: z.core.$ZodIssue, file: unknown): readonly InputProblem[] {
+function problemsWithNearest(issue: z.core.$ZodIssue, file: unknown, schema: z.ZodType): readonly InputProblem[] {
+  if (issue.code === 'invalid_value' && pointerOf(issue.path) === '/version')
+    return problemsOf([{ ...issue, values: [1, 2, 3], message: 'Expected one of 1, 2 and 3' }], file);
   const known = issue.code === 'invalid_value' ? issue.values.filter((value) => typeof value === 'string') : [];
-  return problemsOf([issue], file, effectsFileSchema).map((problem) => ({
+  return problemsOf([issue], file, schema).map((problem) => ({
     ...problem,
     remedy: `${nearest(String(pointedAt(file, problem.pointer)), known)}${problem.remedy}`,
   }));
 }
 
 function checkSubject(spec: Spec, problem: Problem): void {
-  const kinds = SUBJECT_KINDS.filter((kind) => spec.written[kind] !== undefined);
+  const { written, ownServices } = spec;
+  const hasFront = (ownServices[0].run ?? spec.server?.url) !== undefined;
+  const kinds = SUBJECT_KINDS.filter((kind) =>
+    written.version === 3 ? hasFront && kind === spec.kind : written[kind] !== undefined,
+  );
   const known = SUBJECT_KINDS.map((kind) => `"${kind}" (${PROGRAM_KINDS[kind].description})`);
   problem(
     kinds.length !== 1 && !(kinds.length === 0 && hasOnlyCommands(spec)),
     kinds.slice(1, 2),
     kinds.length === 0 ? 'The file names no program.' : 'The file names two programs.',
-    `Keep one of ${known.slice(0, -1).join(', ')} and ${known.at(-1)}.`,
+    spec.isSystem
+      ? 'Give one service "run", and the "port" at which it takes the requests.'
+      : `Keep one of ${known.slice(0, -1).join(', ')} and ${known.at(-1)}.`,
   );
-  const counted = [
-    ...spec.effects,
-    ...spec.books,
-    ...spec.always,
-    ...spec.actions.filter(({ atMost }) => atMost !== undefined),
-  ];
-  problem(counted.length === 0, ['effects'], 'There is no effect to count.', 'Name one; see docs/guides/effects.md.');
+  /** A system without a check is run once, to show its edges. */
+  const lacksAction = spec.isSystem && !hasCheck(spec) && spec.actions.length === 0;
+  const example = 'Add the request that begins a transaction, as in: actions: { buy: { call: "POST /orders" } }';
+  problem(lacksAction, ['actions'], 'The file has no action.', example);
+  const lacksEffect = !spec.isSystem && !hasCheck(spec);
+  problem(lacksEffect, ['effects'], 'There is no effect to count.', 'Name one; see docs/guides/effects.md.');
   problem(
     spec.clock !== undefined && spec.version === 1,
     ['clock'],
@@ -119,7 +150,7 @@ function checkSubject(spec: Spec, problem: Problem): void {
     problem(
       spec[member as keyof Spec] !== undefined && !(member === 'allOrNone' && spec.actions.length > 0),
       [member],
-      `"${member}" would do nothing beside "${kinds[0] ?? 'actions'}".`,
+      `"${member}" would do nothing beside ${spec.isSystem ? PROGRAM_KINDS[kind].description : `"${kinds[0] ?? 'actions'}"`}.`,
       remedy,
     );
   if (kinds.length > 0) check(spec, problem);
@@ -144,16 +175,17 @@ function checkService(service: Service, spec: Spec, problem: Problem): void {
   const at = ['services', name];
   const isMentioned = JSON.stringify([
     spec.server,
-    spec.ownServices.filter(({ hasFaults }) => hasFaults),
+    spec.ownServices.filter(({ hasFaults }) => hasFaults || spec.isSystem),
     spec.setup,
     spec.env,
     spec.actions,
   ]).includes(`{${name}.url}`);
+  const ifOwn = spec.isSystem ? ' If it is your own service, add "run".' : '';
   problem(
     env === undefined && host === undefined && command === undefined && port === undefined && !isMentioned,
     at,
     'Nothing leads the program to this service.',
-    `Add "env" (a variable for its base URL) or "host", or write {${name}.url} in the command.`,
+    `Add "env" (a variable for its base URL) or "host", or write {${name}.url} in the command.${ifOwn}`,
   );
   problem(
     host !== undefined && spec.services.some((other) => other.host === host && other.name < name),
@@ -179,7 +211,8 @@ function checkService(service: Service, spec: Spec, problem: Problem): void {
     'Give each port one use.',
   );
   problem(upstream !== undefined && !URL.canParse(upstream), [...at, 'upstream'], 'This is no URL.', 'Correct it.');
-  const { run, upstream: named, expires } = spec.written.services?.[name] ?? {};
+  const { run, expires } = service;
+  const named = pointedAt(spec.written, `/services/${name}/upstream`);
   problem(run !== undefined && named !== undefined, at, 'It has "run" and "upstream".', 'Keep one of them.');
   problem(run?.includes('{port}') === false, [...at, 'run'], 'Nothing says where it listens.', 'Write {port} in it.');
   problem(expires !== undefined && spec.clock === undefined, [...at, 'expires'], 'No time passes.', 'Add "clock".');
@@ -205,7 +238,7 @@ function checkEffect(effect: Effect, spec: Spec, problem: Problem): void {
     const ways = [route.call, route.tool, route.run, route.sql].filter((way) => way !== undefined);
     problem(ways.length !== 1, place, 'It needs exactly one of "call" and "tool".', 'Keep one; a list may have "run".');
     problem(isLocal(route) && at !== undefined, place, 'The harness counts this effect.', 'Remove "run" or "sql".');
-    const isMcp = at === undefined ? spec.written.mcp !== undefined : service?.mcp === true;
+    const isMcp = at === undefined ? spec.kind === 'mcp' && route.at === undefined : service?.mcp === true;
     problem(
       ways.length === 1 && !isLocal(route) && isMcp !== (route.method === TOOL),
       place,

@@ -49,9 +49,11 @@ export function environmentOf(
   );
   const given: Environment = { ...secrets, ...Object.fromEntries(inherited), ...own };
   const hasHosts = spec.services.some(({ host }) => host !== undefined);
-  const java = ['http', 'https'].map(
-    (scheme) => `-D${scheme}.proxyHost=127.0.0.1 -D${scheme}.proxyPort=${site.frontPort}`,
-  );
+  const { hostNames } = site.topology;
+  const java = [
+    ...['http', 'https'].map((scheme) => `-D${scheme}.proxyHost=127.0.0.1 -D${scheme}.proxyPort=${site.frontPort}`),
+    ...(hostNames.length > 0 ? [`-Dhttp.nonProxyHosts=${['localhost', '127.*', ...hostNames].join('|')}`] : []),
+  ];
   const store = `"-Djavax.net.ssl.trustStore=${join(site.folder, 'ca.jks')}" -Djavax.net.ssl.trustStorePassword=${TRUST_STORE_PASSWORD}`;
   const leads = spec.services.flatMap(({ name, env, command }) => {
     /** A client of MCP starts it with a cleared environment. */
@@ -79,15 +81,16 @@ export function environmentOf(
     /** Else Python orders a set anew at each start, and with it an ORM's columns: no statement would keep its name. */
     PYTHONHASHSEED: '0',
     /** The port of the database has no TLS, on which some drivers insist by default. */
-    ...(spec.database?.kind === 'postgres' ? { PGSSLMODE: 'disable' } : {}),
+    ...(spec.installed.some(({ kind }) => kind === 'postgres') ? { PGSSLMODE: 'disable' } : {}),
     ...given,
     ...all(['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'], `http://127.0.0.1:${site.frontPort}`),
-    ...all(['NO_PROXY', 'no_proxy'], 'localhost,127.0.0.1,::1'),
+    ...all(['NO_PROXY', 'no_proxy'], ['localhost', '127.0.0.1', '::1', ...hostNames].join()),
     ...(hasHosts ? { ...all(TRUST, join(site.folder, 'ca.pem')), PYTHONPATH: pythonPath().join(delimiter) } : {}),
     NODE_OPTIONS: `${preload} ${given.NODE_OPTIONS ?? ''}`.trim(),
     JAVA_TOOL_OPTIONS: [...java, hasHosts ? store : '', given.JAVA_TOOL_OPTIONS ?? ''].join(' ').trim(),
     ...clock,
     ...(clock.LD_PRELOAD && given.LD_PRELOAD && { LD_PRELOAD: `${clock.LD_PRELOAD} ${given.LD_PRELOAD}` }),
+    ...(hostNames.length > 0 && { FINALITY_DIRECT_HOSTS: hostNames.join() }),
     FINALITY_PROXY_PORT: String(site.frontPort),
     ...Object.fromEntries(leads),
   };

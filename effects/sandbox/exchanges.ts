@@ -1,5 +1,5 @@
 /**
- * Passes a connection through to a port under `allow`, without knowing its protocol. An *exchange* is what the program sends on
+ * Passes a connection through to a port under `allow`, or to a service, without knowing its protocol. An *exchange* is what the program sends on
  * it until it is quiet for a moment. Wherever its boundaries fall, a cut there is one that a real network could make.
  */
 import type { Socket } from 'node:net';
@@ -16,21 +16,31 @@ const [RESPONSE_MS, RESPONSE_QUIET_MS] = [300, 60];
 export interface ExchangeWatcher {
   /** Whether it wants to see what passes on this connection now. */
   isWatching(connection: Connection): boolean;
+  /** Bytes are being gathered until the promise resolves. No time must pass for the program meanwhile. */
+  gathering(done: Promise<void>): void;
   /** The bytes have not been passed on, and later ones wait until this resolves. */
   sent(bytes: Buffer, connection: Connection): Promise<void>;
   /** The bytes from the server are passed on when this resolves, unless it has cut the connection. */
   pushed(bytes: Buffer, connection: Connection): Promise<void>;
 }
 
+interface Server {
+  readonly port: number;
+  readonly service?: string;
+}
+
 export class Connection {
   /** The socket to the program. */
   readonly near: Socket;
   readonly port: number;
+  /** Undefined for a port under `allow`. */
+  readonly service: string | undefined;
   private readonly far: Socket;
   private readonly watcher: () => ExchangeWatcher | undefined;
   private parts: Buffer[] = [];
   private gatheredSince = 0;
   private timer: NodeJS.Timeout | undefined;
+  private endGathering: (() => void) | undefined;
   private queue: Promise<unknown> = Promise.resolve();
   private inbound: Promise<unknown> = Promise.resolve();
   private backlog = 0;
@@ -38,10 +48,11 @@ export class Connection {
   private isCut = false;
   private heardAt: number | undefined;
 
-  constructor(near: Socket, far: Socket, port: number, watcher: () => ExchangeWatcher | undefined) {
+  constructor(near: Socket, far: Socket, { port, service }: Server, watcher: () => ExchangeWatcher | undefined) {
     this.near = near;
     this.far = far;
     this.port = port;
+    this.service = service;
     this.watcher = watcher;
     near.allowHalfOpen = true;
     near.on('data', (part: Buffer) => this.gather(part)).on('drain', this.adjust);
@@ -82,7 +93,13 @@ export class Connection {
   }
 
   private gather(part: Buffer): void {
-    if (this.parts.length === 0) this.gatheredSince = preciseTime();
+    if (this.parts.length === 0) {
+      this.gatheredSince = preciseTime();
+      const done = new Promise<void>((resolve) => {
+        this.endGathering = resolve;
+      });
+      this.watching()?.gathering(done);
+    }
     this.parts.push(part);
     this.backlog += part.length;
     clearTimeout(this.timer);
@@ -97,6 +114,7 @@ export class Connection {
     if (this.parts.length === 0) return;
     const bytes = Buffer.concat(this.parts);
     this.parts = [];
+    this.endGathering?.();
     this.inTurn(async () => {
       if (!this.isCut) await (this.watching()?.sent(bytes, this) ?? this.send(bytes));
       this.backlog -= bytes.length;

@@ -14,10 +14,15 @@ export interface Network {
   readonly prefix: readonly string[];
   /** Whether a process runs in its namespace, if it has one. */
   has(pid: number): boolean;
-  /** On 127.0.0.1; port 0 is any free one. */
-  listen(port: number): Promise<Server>;
+  /** By default on 127.0.0.1. Port 0 is any free one. */
+  listen(port: number, address?: string): Promise<Server>;
   connect(port: number): Promise<Socket>;
   close(): Promise<void>;
+}
+
+export interface ContainedNetwork extends Network {
+  /** Of the process that holds its namespaces open. */
+  readonly pid: number;
 }
 
 /** This machine's network. */
@@ -43,7 +48,7 @@ async function connected(port: number, host: string): Promise<Socket> {
 
 const UNSHARE = ['--map-root-user', '--net', '--mount', '/bin/sh', '-ec'];
 const searchPath = (): string => `${process.env.PATH}:/usr/sbin:/sbin:/usr/bin:/bin`;
-const toolsEnvironment = (): NodeJS.ProcessEnv => ({ PATH: searchPath() });
+export const toolsEnvironment = (): NodeJS.ProcessEnv => ({ PATH: searchPath() });
 
 /** A program is started with its own PATH, which need not have the tools that `whyNotContained` has found. */
 function toolPath(name: string): string {
@@ -82,28 +87,63 @@ mount --bind "$folder/resolv.conf" /etc/resolv.conf 2>/dev/null || true
 for socket; do [ ! -S "$socket" ] || mount --bind /dev/null "$socket" || [ ! -S "$socket" ]; done
 exec "$node" "$folder/keeper.cjs" "$outside"`;
 
-export async function containedNetwork({ folder, hosts, sockets, lookedUp }: Containment): Promise<Network> {
-  writeFileSync(join(folder, 'hosts'), `127.0.0.1 ${['localhost', hostname(), ...hosts].join(' ')}\n`);
+/** Writes the file `hosts` of a namespace. The `local` names resolve to its loopback. */
+export function writeNames(folder: string, local: readonly string[], furtherLines: readonly string[] = []): void {
+  const lines = [`127.0.0.1 ${['localhost', hostname(), ...local].join(' ')}`, ...furtherLines];
+  writeFileSync(join(folder, 'hosts'), `${lines.join('\n')}\n`);
+}
+
+export function containedNetwork({ folder, hosts, sockets, lookedUp }: Containment): Promise<ContainedNetwork> {
+  writeNames(folder, hosts);
   writeFileSync(join(folder, 'resolv.conf'), 'nameserver 127.0.0.1\n');
-  writeFileSync(join(folder, 'keeper.cjs'), KEEPER);
   const allowed = new Set(sockets.map(resolved));
   const hidden = socketFiles().filter((path) => !allowed.has(path));
-  const keeper = spawn(
-    'unshare',
-    [...UNSHARE, SETUP, '-', folder, process.execPath, namespaceOf('self') ?? '', ...hidden],
-    {
-      env: toolsEnvironment(),
-      stdio: ['pipe', 'ignore', 'pipe', 'ipc'],
-      detached: true,
-    },
-  );
+  const words = ['unshare', ...UNSHARE, SETUP, '-', folder, process.execPath, namespaceOf('self') ?? '', ...hidden];
+  return keptNetwork(words, folder, lookedUp, []);
+}
+
+export interface Neighbour extends Pick<Containment, 'folder' | 'lookedUp'> {
+  /** A script that links the namespace to the other one. */
+  readonly setup: string;
+  /** What that script gives it. A server may listen only there. */
+  readonly address: string;
+}
+
+/** A further namespace of the same user, with a host name of its own. It hides the same sockets. Its `folder` has its `hosts`. */
+export function networkBeside(
+  other: Network,
+  { folder, setup, address, lookedUp }: Neighbour,
+): Promise<ContainedNetwork> {
+  const script = `ip link set lo up${setup}
+mount --bind "$1/hosts" /etc/hosts
+exec "$2" "$1/keeper.cjs" "$3" ${address}`;
+  const unshare = ['unshare', '--net', '--uts', '--mount', '/bin/sh', '-ec', script];
+  const words = [...other.prefix, ...unshare, '-', folder, process.execPath, namespaceOf('self') ?? ''];
+  return keptNetwork(words, folder, lookedUp, ['--uts']);
+}
+
+/** Runs the command, which makes the namespaces and becomes their keeper. */
+async function keptNetwork(
+  [program = '', ...words]: readonly string[],
+  folder: string,
+  lookedUp: Containment['lookedUp'],
+  furtherNamespaces: readonly string[],
+): Promise<ContainedNetwork> {
+  writeFileSync(join(folder, 'keeper.cjs'), KEEPER);
+  const keeper = spawn(program, words, {
+    env: toolsEnvironment(),
+    stdio: ['pipe', 'ignore', 'pipe', 'ipc'],
+    detached: true,
+  });
   const ask = await requestsTo(keeper, lookedUp);
   const namespace = namespaceOf(keeper.pid ?? 0);
+  const entering = ['--user', '--net', '--mount', ...furtherNamespaces, '--preserve-credentials'];
   return {
-    prefix: [toolPath('nsenter'), `--target=${keeper.pid}`, '--user', '--net', '--mount', '--preserve-credentials'],
+    pid: keeper.pid ?? 0,
+    prefix: [toolPath('nsenter'), `--target=${keeper.pid}`, ...entering],
     has: (pid) =>
       namespace !== undefined && namespaceOf(pid) === namespace && !existsSync(`/proc/${keeper.pid}/task/${pid}`),
-    listen: (port) => ask({ listen: port }) as Promise<Server>,
+    listen: (port, address) => ask({ listen: port, address }) as Promise<Server>,
     connect: (port) => ask({ connect: port }) as Promise<Socket>,
     async close() {
       if (!keeper.connected) return;

@@ -4,7 +4,8 @@
 export const PRELOAD = String.raw`
 const { Socket } = require('node:net');
 const port = Number(process.env.FINALITY_PROXY_PORT);
-const isLocal = (host) => !host || /^(localhost|127\.[\d.]+|::1?|0\.0\.0\.0)$/.test(host);
+const direct = (process.env.FINALITY_DIRECT_HOSTS ?? '').toLowerCase().split(',');
+const isLocal = (host) => !host || direct.includes(host.toLowerCase()) || /^(localhost|127\.[\d.]+|::1?|0\.0\.0\.0)$/.test(host);
 const connect = Socket.prototype.connect;
 Socket.prototype.connect = function (...given) {
   const args = Array.isArray(given[0]) ? given[0] : given;
@@ -75,16 +76,17 @@ require('node:readline').createInterface(process.stdin).on('line', (line) => {
 export const KEEPER = `
 const fs = require('node:fs');
 const net = require('node:net');
-process.on('message', ({ id, listen, connect }) => {
+process.on('message', ({ id, listen, address = '127.0.0.1', connect }) => {
   const fail = (error) => process.send({ id, error: error.message });
   if (connect !== undefined) {
     const reach = (host, failed) => {
       const socket = net.connect(connect, host, () => process.send({ id }, socket)).pause().on('error', failed);
     };
-    reach('127.0.0.1', () => reach('::1', fail));
+    const linked = process.argv[3];
+    reach('127.0.0.1', () => reach('::1', linked === undefined ? fail : () => reach(linked, fail)));
   } else {
     const server = net.createServer().on('error', fail);
-    server.listen(listen, '127.0.0.1', () => process.send({ id }, server, () => server.close()));
+    server.listen(listen, address, () => process.send({ id }, server, () => server.close()));
   }
 });
 const names = require('node:dgram').createSocket('udp4');

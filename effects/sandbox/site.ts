@@ -5,7 +5,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import type { IncomingHttpHeaders } from 'node:http';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
@@ -16,6 +16,7 @@ import type { Spec } from '../file/spec.ts';
 import { certificatesFor } from './certificates.ts';
 import { Connection, type ExchangeWatcher } from './exchanges.ts';
 import { containedNetwork, type Network, openNetwork } from './network.ts';
+import { Topology } from './topology.ts';
 
 export interface RawRequest {
   readonly method: string;
@@ -28,8 +29,8 @@ export interface RawRequest {
 /** The run that uses the site at the moment. */
 export interface Visitor {
   request(service: string, raw: RawRequest, response: ServerResponse): void;
-  /** The program tried to reach a host that the file does not name. */
-  unknownHost(name: string): void;
+  /** The program tried to reach a host that the file does not name. Only a host of its own tells which `instance` did. */
+  unknownHost(name: string, instance?: string): void;
   /** It did something else that keeps the run from being judged. */
   refused(why: string, fault?: 'target' | 'adapter'): void;
   /** It sees what passes at the ports under `allow`. */
@@ -44,17 +45,15 @@ const HTTP2_PREFACE = 'PRI * HTTP/2';
 const NO_HTTP2 =
   'the program speaks HTTP/2 to a service, as gRPC does, and the mocks of the harness know only HTTP/1: run the real server on this machine, put its port under "allow", and count its effects by a "list" or a book';
 
-const portOf = (server: Server): number => (server.address() as AddressInfo).port;
 const nameIn = (authority: string): string => authority.replace(/:\d*$/, '').toLowerCase();
 
 export class Site {
   readonly folder: string;
   visitor: Visitor | undefined;
-  network: Network;
+  topology: Topology;
   isContained = false;
   frontPort = 0;
-  /** A free one, for a program that serves. */
-  programPort = 0;
+  /** Those of the mocks, by their names. */
   readonly ports = new Map<string, number>();
   private readonly spec: Spec;
   private readonly http = createServer({
@@ -62,7 +61,6 @@ export class Site {
     requireHostHeader: false,
     maxHeaderSize: MAX_HEADER_BYTES,
   });
-  private readonly servers: Server[] = [];
   private readonly sockets = new Set<Duplex>();
   private readonly passages = new Set<Duplex>();
   private readonly services = new WeakMap<Duplex, string>();
@@ -74,7 +72,7 @@ export class Site {
   constructor(spec: Spec, parent: string) {
     this.spec = spec;
     this.folder = mkdtempSync(join(parent, 'site-'));
-    this.network = openNetwork();
+    this.topology = new Topology(spec, openNetwork());
     this.http.on('request', (request, response) => this.receive(request, response));
     this.http.on('connect', (request: IncomingMessage, socket: Socket) => this.tunnel(request, socket));
     this.http.on('clientError', (error: NodeJS.ErrnoException, socket: Duplex) => {
@@ -84,6 +82,10 @@ export class Site {
         this.visitor?.refused('the program sent something that is not HTTP/1 to a service, or to another machine');
       socket.destroy();
     });
+  }
+
+  get network(): Network {
+    return this.topology.hub;
   }
 
   async open(isContained: boolean): Promise<void> {
@@ -98,9 +100,10 @@ export class Site {
     }
     if (isContained) {
       const sockets = allow.filter((each) => typeof each === 'string');
-      const lookedUp = (name: string) =>
-        /(^|\.)(arpa|localhost)$/i.test(name) || name === hostname() || this.visitor?.unknownHost(name);
-      this.network = await containedNetwork({ folder: this.folder, hosts, sockets, lookedUp });
+      const { folder, lookedUp } = this;
+      const hub = await containedNetwork({ folder, hosts, sockets, lookedUp });
+      this.topology = new Topology(this.spec, hub);
+      await this.topology.open({ hub, folder, mockHosts: hosts, lookedUp });
       const ports = new Set(allow.filter((each) => typeof each === 'number'));
       for (const port of ports) await this.listen(port, (socket) => this.letThrough(socket, port), this.passages);
       for (const port of hosts.length === 0 ? [] : [80, 443])
@@ -111,6 +114,7 @@ export class Site {
         'adapter',
         'a service with a fixed "port" needs containment; without it, lead the program there by "env"',
       );
+    else await this.topology.open(undefined);
     this.frontPort = await this.listen(0, (socket) => this.enter(socket));
     for (const { name, port: fixed = 0 } of services) {
       const port = await this.listen(fixed, (socket) => {
@@ -119,9 +123,6 @@ export class Site {
       });
       this.ports.set(name, port);
     }
-    const probe = await this.network.listen(0);
-    this.programPort = portOf(probe);
-    await new Promise((resolve) => probe.close(resolve));
   }
 
   /** The host of a service that the program has left at every handshake, as a client does that distrusts a certificate. */
@@ -146,26 +147,29 @@ export class Site {
 
   async close(): Promise<void> {
     this.clear();
-    for (const server of this.servers) server.close();
     this.http.close();
-    await this.network.close();
+    await this.topology.close();
   }
 
-  private async listen(port: number, accept: (socket: Socket) => void, open = this.sockets): Promise<number> {
-    const server = await this.network.listen(port);
-    this.servers.push(server);
-    server.on('connection', (socket) => {
+  /** A resolver may ask the name server although it has found the name in `/etc/hosts`. */
+  private readonly lookedUp = (name: string, instance?: string): void => {
+    const known = [hostname(), ...this.topology.hostNames].map((each) => each.toLowerCase());
+    const isOfMachine = /(^|\.)(arpa|localhost)$/i.test(name) || known.includes(name.toLowerCase());
+    if (!isOfMachine) this.visitor?.unknownHost(name, instance);
+  };
+
+  private listen(port: number, accept: (socket: Socket) => void, open = this.sockets): Promise<number> {
+    return this.topology.listenOnEveryHost(port, (socket) => {
       open.add(socket);
       socket.setNoDelay().on('error', () => socket.destroy());
       socket.on('close', () => open.delete(socket));
       accept(socket);
     });
-    return portOf(server);
   }
 
   private letThrough(inside: Socket, port: number): void {
     const outside = connect({ port, host: 'localhost', noDelay: true, allowHalfOpen: true });
-    new Connection(inside, outside, port, () => this.visitor?.exchanges);
+    new Connection(inside, outside, { port }, () => this.visitor?.exchanges);
   }
 
   /** The first byte tells TLS from plain HTTP. */
@@ -188,24 +192,25 @@ export class Site {
         return undefined;
       },
       SNICallback: (name, done) => {
-        const service = this.serviceAt(name);
+        const service = this.serviceAt(name, socket);
         if (service !== undefined) this.greeted.add(service);
         done(service === undefined ? new Error('unknown') : null, this.context);
       },
     });
+    this.topology.inheritOrigin(secure, socket);
     return secure.on('error', () => secure.destroy());
   }
 
   private tunnel({ url = '' }: IncomingMessage, socket: Socket): void {
-    if (this.serviceAt(url) === undefined) return void socket.end('HTTP/1.1 403 Forbidden\r\n\r\n');
+    if (this.serviceAt(url, socket) === undefined) return void socket.end('HTTP/1.1 403 Forbidden\r\n\r\n');
     socket.write('HTTP/1.1 200 OK\r\n\r\n');
     this.enter(socket);
   }
 
   /** Reports a host that the file does not name. */
-  private serviceAt(authority: string): string | undefined {
+  private serviceAt(authority: string, socket: Socket): string | undefined {
     const service = this.spec.services.find(({ host }) => host === nameIn(authority));
-    if (service === undefined) this.visitor?.unknownHost(nameIn(authority));
+    if (service === undefined) this.visitor?.unknownHost(nameIn(authority), this.topology.originOf(socket));
     return service?.name;
   }
 
@@ -218,7 +223,7 @@ export class Site {
     const local = [...this.ports].find(([, port]) =>
       [`127.0.0.1:${port}`, `localhost:${port}`].includes(authority),
     )?.[0];
-    const service = this.services.get(request.socket) ?? local ?? this.serviceAt(authority);
+    const service = this.services.get(request.socket) ?? local ?? this.serviceAt(authority, request.socket);
     if (service === undefined || visitor === undefined) return void response.writeHead(403).end();
     this.asked.add(service);
     const parts: Buffer[] = [];

@@ -8,7 +8,7 @@ import type { Node } from '../../harness/search/tree.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
 import { parseCaseId, RULE } from '../check/rules/index.ts';
 import type { Spec } from '../file/spec.ts';
-import { type CallEvent, isToOwnStore } from '../history/events.ts';
+import { type CallEvent, isInternal } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import { parsePoint } from '../history/points.ts';
 import { timeOf } from '../history/time.ts';
@@ -24,7 +24,7 @@ export function writersIn(
   isPoll: (call: CallEvent) => boolean,
 ): NonNullable<Run['writers']> {
   const writerOf = (call: CallEvent): Writer => ({
-    call: isToOwnStore(call) ? `"${call.label}"` : `${call.effect}.${call.verb}`,
+    call: isInternal(call) ? `"${call.label}"` : `${call.effect}.${call.verb}`,
     point: call.exposure?.point,
     isExcluded: call.exposure?.isExcluded === true,
     isPoll: isPoll(call),

@@ -5,7 +5,7 @@
 import { boundLimits, type Effort } from '../../properties/results/effort.ts';
 import { msOf } from '../file/lengths.ts';
 import type { Spec } from '../file/spec.ts';
-import { hasReplicas } from '../file/spec.ts';
+import { databasesOf, hasRedis, hasReplicas } from '../file/spec.ts';
 
 export const effortOf = (spec: Spec): Effort => ({
   ...boundsOf(spec),
@@ -25,29 +25,36 @@ function boundsOf({ limits, clock }: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
 
 /** The checks and faults that the file asks for. */
 function switchedOn(spec: Spec): string[] {
-  const { clock, allOrNone = [], actions, database, redis, written, books, always } = spec;
+  const { clock, allOrNone = [], actions, server, books, always } = spec;
   return [
     ...(clock === undefined ? [] : ['a clock']),
     ...allOrNone.map((name) => `${name} in allOrNone`),
     ...actions.map(({ name }) => `the action ${name}`),
-    ...(database === undefined ? [] : ['faults at statements']),
-    ...(redis === undefined ? [] : ['faults at commands to Redis']),
-    ...(written.serve?.fresh === true ? ['a new process for each schedule'] : []),
-    ...(hasReplicas(spec) ? ['a second worker'] : []),
+    ...(databasesOf(spec).length > 0 ? ['faults at statements'] : []),
+    ...(hasRedis(spec) ? ['faults at commands to Redis'] : []),
+    ...(server?.fresh === true ? ['a new process for each schedule'] : []),
+    ...(hasReplicas(spec) && !spec.isSystem ? ['a second worker'] : []),
+    ...(spec.isSystem ? partsOfSystem(spec) : []),
     ...books.map(({ name }) => `the books of ${name}`),
     ...always.map(({ name }) => `the invariant ${name}`),
   ];
 }
 
+const partsOfSystem = ({ ownServices, installed }: Spec): readonly string[] => [
+  ...ownServices.flatMap(({ name, hasFaults }) => (hasFaults ? `faults of the service ${name}` : [])),
+  ...ownServices.flatMap(({ name, replicas }) => (replicas > 1 ? `replicas of ${name}` : [])),
+  ...installed.flatMap(({ name, has }) => (has?.includes('restart') ? `restarts of ${name}` : [])),
+];
+
 /** The checks and faults that the file switches off. */
-function leftOut({ without = [], effects, books, actions, database, redis, server, exemptPorts }: Spec): string[] {
+function leftOut({ without = [], effects, books, actions, installed, server, exemptPorts }: Spec): string[] {
   const faultsOfOneEffect = [...effects, ...actions].flatMap(({ name, without: faults = [] }) =>
     faults.map((fault) => `${name}: ${fault}`),
   );
   const allowedDoubles = [...effects, ...books]
     .filter(({ atLeastOnce }) => atLeastOnce)
     .map(({ name }) => `doubles of ${name}`);
-  const ignored = [...(database?.ignore ?? []), ...(redis?.ignore ?? [])].map((text) => `statements with ${text}`);
+  const ignored = installed.flatMap(({ ignore = [] }) => ignore).map((text) => `statements with ${text}`);
   const kills = server?.url === undefined ? [] : ['kills of a server that is given by its URL'];
   const ports = exemptPorts.map((port) => `faults at port ${port}`);
   return [...without, ...faultsOfOneEffect, ...allowedDoubles, ...ignored, ...kills, ...ports];

@@ -71,16 +71,21 @@ export function failedCase(failure: TreeFailure<Run>, target: string, nodes: rea
   };
 }
 
-/** Other schedules may break the same case for a reason that needs another fix. One of them is listed for each such fix. */
+/**
+ * Other schedules may break the same case for a reason that needs another fix. One of them is listed for each such fix,
+ * and in a system for each edge.
+ */
 function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
   const shown = findingFor(failure.label, failure);
   /** If a plain repeat doubles the effect, a race does so too, and only chance decides which cause that race shows. */
   const isImplied = ({ schedule }: Node<Run>) => shown?.reason.code === 'twice/repeated' && schedule.some(isRace);
-  const knownFixes = new Set([shown?.fix, '']);
+  const groupOf = (finding: typeof shown) => `${finding?.fix ?? ''}${finding?.reason.facts.edge ?? ''}`;
+  const knownGroups = new Set([groupOf(shown), '']);
   return withoutConsequences(failure.label, nodes).flatMap((node) => {
-    const { cause = '', fix = '' } = findingFor(failure.label, node) ?? {};
-    if (isImplied(node) || knownFixes.has(fix)) return [];
-    knownFixes.add(fix);
+    const finding = findingFor(failure.label, node);
+    const { cause = '', fix = '' } = finding ?? {};
+    if (isImplied(node) || knownGroups.has(groupOf(finding))) return [];
+    knownGroups.add(groupOf(finding));
     return [{ cause, fix, faults: scheduleText(node.schedule) }];
   });
 }

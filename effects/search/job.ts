@@ -11,9 +11,7 @@ import { hasSqliteDatabase, SqliteWatch } from '../../io/power/sqlite-watch.ts';
 import { misspeltName } from '../../model/nearest-name.ts';
 import { reportBlindSpots } from '../check/blind-spots.ts';
 import type { Followers } from '../clock/followers.ts';
-import type { Database } from '../database/database.ts';
-import { Redis } from '../database/redis.ts';
-import { Deployment } from '../drivers/deployment.ts';
+import { Deployment, type OpenableServer } from '../drivers/deployment.ts';
 import type { Driver } from '../drivers/driver.ts';
 import { driverFor } from '../drivers/index.ts';
 import { RunContext } from '../drivers/run-context.ts';
@@ -66,7 +64,10 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
   /** These are the fields of `SqliteSupport`, which change during the run without faults. */
   readonly sqlite: { readonly supervisor: string | undefined; readonly isLookedFor: boolean } | undefined;
   readonly processor: Deployment['processor'];
-  newDatabase(): Database | undefined;
+  /** `followers` is undefined in real time. */
+  newStores(followers: Followers | undefined): readonly OpenableServer[];
+  /** Sets the clock back before a new deployment, if that can be done. */
+  resetClock(): void;
   /** The processes that follow this job's clock. Undefined if it runs without one. */
   followers(): Followers | undefined;
 }
@@ -96,18 +97,11 @@ export class Job implements Activity {
 
   /** Runs the schedule in a new process, with a new folder and database. Undefined if the search was ended first. */
   async playFresh(part: Part): Promise<Run | undefined> {
-    const { site, spec, newDatabase, supervisor, sqlite, processor } = this.options;
+    const { site, spec, newStores, supervisor, sqlite, processor } = this.options;
     await this.clear();
-    this.options.followers()?.clock.reset();
+    this.options.resetClock();
     const followers = part.isRealTime === true ? undefined : this.options.followers();
-    this.deployment = new Deployment(
-      spec.ownServices,
-      site,
-      newDatabase(),
-      spec.redis && new Redis(followers?.clock.environment),
-      followers,
-      processor,
-    );
+    this.deployment = new Deployment(spec, site, newStores(followers), followers, processor);
     if (supervisor !== undefined) this.deployment.machine = new Machine(this.deployment.dir, supervisor, part.control);
     if (sqlite?.supervisor !== undefined)
       this.deployment.sqlite = new SqliteWatch(this.deployment.dir, sqlite.supervisor);
@@ -156,7 +150,7 @@ export class Job implements Activity {
       if (context.isFaultless) reportBatches(spec, context.provider.things, context.lookups);
 
       const hasVerdict = context.watchdog.problem === undefined;
-      const hasPreparedTransaction = hasVerdict && (await context.database?.hasPrepared()) === true;
+      const hasPreparedTransaction = hasVerdict && (await deployment.hasPrepared());
       const history = context.history(recording, hasPreparedTransaction);
       this.hasSucceeded = recording.isDone === true && context.supervisor.restarts === 0;
       keepsDeployment = isKeeping && !context.signal.aborted && hasVerdict;
@@ -186,11 +180,16 @@ export class Job implements Activity {
 const FIRST_EPHEMERAL_PORT = 32_768;
 
 /** What goes to such a port does not pass the harness. */
-function innerPortsOf({ spec, site, deployment }: RunContext): readonly Unseen[] {
-  const pids = deployment.instances.flatMap((instance) => (instance.service.hasFaults ? instance.pids : []));
-  return listeningPortsOf(pids)
-    .filter((port) => port !== site.programPort && port !== spec.server?.port)
-    .map((port) => unseen('inner-port', { port: port < FIRST_EPHEMERAL_PORT ? `port ${port}` : 'a further port' }));
+function innerPortsOf({ spec, deployment }: RunContext): readonly Unseen[] {
+  const tested = deployment.instances.filter(({ service }) => service.hasFaults);
+  return tested.flatMap(({ service, pids, host }) =>
+    listeningPortsOf(pids)
+      .filter((port) => port !== host.port)
+      .map((number) => {
+        const port = number < FIRST_EPHEMERAL_PORT ? `port ${number}` : 'a further port';
+        return spec.isSystem ? unseen('unnamed-port', { service: service.name, port }) : unseen('inner-port', { port });
+      }),
+  );
 }
 
 /** Notes the warnings that follow from the file alone. `lookups` withdraws a warning if a run finds the name that it is about. */

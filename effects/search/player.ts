@@ -15,14 +15,13 @@ import { Slots } from '../../kit/slots.ts';
 import { Followers } from '../clock/followers.ts';
 import { RESTLESS } from '../clock/scheduler.ts';
 import { SharedClock } from '../clock/shared-clock.ts';
-import { Database } from '../database/database.ts';
-import { DatabaseServer } from '../database/server.ts';
 import type { Watcher } from '../drivers/run-options.ts';
 import type { Spec } from '../file/spec.ts';
 import { parsePoint } from '../history/points.ts';
 import { removeFolder, startJanitor } from '../sandbox/janitor.ts';
 import { Site } from '../sandbox/site.ts';
 import { type Play, playAtItsGaps } from './gap-search.ts';
+import { InstalledServers } from './installed.ts';
 import { Job, type JobOptions, type Part } from './job.ts';
 import { Jumps } from './jumps.ts';
 import { withMissingSync } from './missing-sync.ts';
@@ -68,8 +67,7 @@ export class EffectsPlayer {
   private readonly slots = new Slots(Infinity);
   /** The jobs that were set up during the run without faults, and have not been used yet. */
   private spareJobs: Promise<Job>[] | undefined;
-  /** Each job has a database server of its own, unless the file names one for all. */
-  private readonly databases: DatabaseServer[] = [];
+  private readonly installed: InstalledServers;
   private readonly clocks: Followers[] = [];
   /** With `--power-loss`: the files whose loss has caused a failure. */
   private readonly culprits = new Set<string>();
@@ -83,6 +81,7 @@ export class EffectsPlayer {
   constructor(options: PlayerOptions) {
     const { spec, mayReuse = false } = options;
     this.options = options;
+    this.installed = new InstalledServers(spec, this.folder);
     this.knownWhyRealTime = options.whyRealTime ?? whyClockCannotWork(spec);
     this.reuse = mayReuse && isReused(spec) ? new Reuse(spec) : undefined;
     this.sqlite = options.watchesSqlite === true ? new SqliteSupport() : undefined;
@@ -137,8 +136,8 @@ export class EffectsPlayer {
   };
 
   /** Warnings about what has changed on the user's own database server during the search. */
-  async takeServerChanges(): Promise<readonly string[]> {
-    return (await this.databases[0]?.takeChanges()) ?? [];
+  takeServerChanges(): Promise<readonly string[]> {
+    return this.installed.takeChanges();
   }
 
   async close(): Promise<void> {
@@ -147,7 +146,7 @@ export class EffectsPlayer {
     /** A database server that does not answer costs no verdict at this point. */
     const stallMs = stallTimeOf(this.options.spec);
     await within(Promise.all(this.idleJobs.map((job) => job.clear())), stallMs);
-    await within(Promise.all(this.databases.map((server) => server.close())), stallMs);
+    await within(this.installed.close(), stallMs);
     for (const followers of this.clocks) followers.close();
     await Promise.all(this.sites.map((site) => site.close()));
     process.removeListener('exit', this.removeAll);
@@ -184,13 +183,13 @@ export class EffectsPlayer {
   }
 
   private async playOn(job: Job, part: Part, needsNewProcess: boolean): Promise<Run | undefined> {
-    const lackedRights = this.databases[0]?.lacksRights;
+    const { lackingRights } = this.installed;
     let run =
       this.reuse === undefined || part.root === undefined
         ? await job.playFresh(part)
         : await this.reuse.play(job, part, part.root, needsNewProcess);
     /** If the database has just denied something to the harness's restricted login, the run is void, and is made again. */
-    if (this.databases[0]?.lacksRights !== lackedRights) run = await job.playFresh(part);
+    if (this.installed.lackingRights !== lackingRights) run = await job.playFresh(part);
     return run && (await withMissingSync(run, job, part, this.culprits));
   }
 
@@ -198,13 +197,13 @@ export class EffectsPlayer {
   private startSpareJobs(): Promise<Job>[] {
     const { jobs = 1, mayReuse: isSearch = false } = this.options;
     const count = isSearch ? Math.min(jobs, this.usefulJobs) - this.sites.length : 0;
-    const spare = Array.from({ length: count }, () => this.newJob({ startsDatabase: true }));
+    const spare = Array.from({ length: count }, () => this.newJob({ startsServers: true }));
     /** This only prevents an unhandled rejection. The schedule that gets the job reports its error. */
     void Promise.allSettled(spare);
     return spare;
   }
 
-  private async newJob({ startsDatabase = false } = {}): Promise<Job> {
+  private async newJob({ startsServers = false } = {}): Promise<Job> {
     const { spec, here, watcher, signal, open, supervisor, isContained, isPruned = true } = this.options;
     const site = new Site(spec, this.folder);
     this.sites.push(site);
@@ -213,21 +212,17 @@ export class EffectsPlayer {
     const hasClock = this.whyRealTime() === undefined;
     const ownFollowers = hasClock ? new Followers(new SharedClock(this.folder)) : undefined;
     if (ownFollowers !== undefined) this.clocks.push(ownFollowers);
+    const isKeeping = this.reuse !== undefined;
+    const servers = this.installed.forJob(site, ownFollowers, { isPruned, isKeeping });
+    const resetClock = () => servers.mayResetClock && ownFollowers?.clock.reset();
     /** The job asks before each run, since the clock may have been given up since the last one. */
     const followers = () => {
       if (this.whyRealTime() === undefined) return ownFollowers;
-      ownFollowers?.clock.reset();
+      resetClock();
       return undefined;
     };
 
-    const needsOwnServer = spec.database?.server === undefined || this.databases.length === 0;
-    if (spec.database !== undefined && needsOwnServer)
-      this.databases.push(new DatabaseServer(spec.database, this.folder, ownFollowers?.clock.environment));
-    const server = this.databases.at(-1);
-    if (startsDatabase) await server?.account().catch(() => {});
-
-    const isKeeping = this.reuse !== undefined;
-    const newDatabase = () => server && new Database(server, { isPruned, isKeeping });
+    if (startsServers) await servers.start();
     return new Job({
       spec,
       here,
@@ -238,7 +233,8 @@ export class EffectsPlayer {
       sqlite: this.sqlite,
       site,
       isKeeping,
-      newDatabase,
+      newStores: servers.newStores,
+      resetClock,
       followers,
       processor: this.processor,
     });

@@ -6,10 +6,12 @@ export const BY_FLAG = '--real-time was given';
 export const FOR_POWER_LOSS = '--power-loss needs it';
 
 /** The program relies on a server that the harness does not start. */
-export function whyClockCannotWork({ database, server, services, allow = [] }: Spec): string | undefined {
+export function whyClockCannotWork({ installed, server, services, allow = [] }: Spec): string | undefined {
+  const nats = installed.find(({ kind }) => kind === 'nats');
+  if (nats !== undefined) return `${nats.name} does not follow the clock: NATS is written in Go`;
   const external = services.find(({ upstream, run }) => upstream !== undefined && run === undefined);
   const outsider =
-    (database?.server && 'your own database server') ??
+    (installed.find((each) => each.server)?.server && 'your own database server') ??
     (server?.url && 'a server that is running already') ??
     (external && `the upstream of ${external.name}`) ??
     (allow.length > 0 ? `the server at ${allow[0]} ("allow")` : undefined);

@@ -9,8 +9,8 @@
 
 import type { Point } from '../../harness/search/tree.ts';
 import { placeholdersIn } from '../../io/values.ts';
-import type { Action, Spec } from '../file/spec.ts';
-import { callOfPoint, parsePoint } from '../history/points.ts';
+import { type Action, databasesOf, isBroker, type Spec } from '../file/spec.ts';
+import { callOfPoint, edgeAt, parsePoint } from '../history/points.ts';
 import type { Job, Part } from './job.ts';
 import { caseIdOf, hasPassed, type Run } from './run.ts';
 
@@ -19,31 +19,28 @@ const INITIAL_CREDIT = 4;
 
 /** Whether the file allows one process to serve many schedules. */
 export function isReused(spec: Spec): boolean {
-  const {
-    version,
-    written: { serve },
-    ownServices,
-    env,
-    cwd,
-    setup,
-    database,
-    given,
-    actions,
-    always,
-  } = spec;
-  const startsReusableServer = version > 1 && serve?.run !== undefined && serve.fresh !== true;
-  if (!startsReusableServer || ownServices.some(({ hasFaults }) => !hasFaults)) return false;
+  const { version, kind, server, isSystem, ownServices, env, cwd, setup, given, actions, always } = spec;
+  const startsReusableServer = version > 1 && kind === 'serve' && server?.run !== undefined && server.fresh !== true;
+  const startsCalleesForEachRun = !isSystem && ownServices.some(({ hasFaults }) => !hasFaults);
+  if (!startsReusableServer || startsCalleesForEachRun) return false;
 
   const placeholdersOf = (fields: unknown) => placeholdersIn(JSON.stringify(fields));
   const isStartedForOneSchedule = placeholdersOf([ownServices, env, cwd, setup]).some(
     (name) => name === 'order' || name === 'schedule',
   );
-  /** Invariants and `atMost` depend on what earlier customers have left, such as the stock. So each schedule needs its own. */
-  const dependsOnSharedState = always.length > 0 || actions.some(({ atMost }) => atMost === 1);
+  /**
+   * Invariants and `atMost` depend on what earlier customers have left, such as the stock. So each schedule needs its own. A sum
+   * is compared with its first value in the same run.
+   */
+  const dependsOnSharedState =
+    always.some(({ terms }) => terms === undefined) || actions.some(({ atMost }) => atMost === 1);
   /** A database is restored after each run, and requests with `{schedule}` in them name new things each time. */
-  const isStateNewForEachSchedule = database !== undefined || placeholdersOf([given, actions]).includes('schedule');
+  const isStateNewForEachSchedule = hasRestoredState(spec) || placeholdersOf([given, actions]).includes('schedule');
   return !isStartedForOneSchedule && (!dependsOnSharedState || isStateNewForEachSchedule);
 }
+
+const hasRestoredState = (spec: Spec): boolean =>
+  spec.isSystem ? spec.installed.some((each) => !isBroker(each)) : databasesOf(spec).length > 0;
 
 const timesCalled = ({ points }: Run, call: string): number => points.filter((each) => each.call === call).length;
 
@@ -51,9 +48,9 @@ const timesCalled = ({ points }: Run, call: string): number => points.filter((ea
 const pointsOnlyIn = (run: Run, ...others: readonly Run[]): readonly Point[] =>
   run.points.filter(({ id }) => !others.some(({ points }) => points.some((each) => each.id === id)));
 
-/** Two failures count as the same if they have the same case and reason code. */
+/** Two failures count as the same if they have the same case and reason code, and in a system the same edge. */
 const findingsOf = ({ harms }: Run): readonly string[] =>
-  harms.map((finding) => `${caseIdOf(finding)} ${finding.reason.code}`);
+  harms.map((finding) => `${caseIdOf(finding)} ${finding.reason.code} ${finding.reason.facts.edge}`);
 
 /**
  * A new process (the `root`) may make a call more often than a used one (the `control`), as to fill a cache. A fault at such a
@@ -122,12 +119,21 @@ export class Reuse {
     if (!this.isTrustworthy(run, part, number)) return undefined;
     if (schedule.length === 0 && (await hasChancePoints(run, job, part, root))) return undefined;
 
-    /** If the program's state is in a database, the success of its action shows enough, and saves the control. */
-    const hasShownItWorks = this.spec.database !== undefined && job.hasSucceeded;
-    const worksAfter = hasShownItWorks || (await this.passesControl(job, control));
+    const worksAfter = this.hasShownItWorks(run, job, action) || (await this.passesControl(job, control));
     if (!worksAfter) return this.wasted();
     this.credit++;
     return run;
+  }
+
+  /**
+   * Such a run needs no control after it. If a program's state is in a database, the success of its action shows enough. In a system
+   * every edge of the control must have been used, since a consumer may have lost its connection in an earlier run.
+   */
+  private hasShownItWorks(run: Run, job: Job, action: Action | undefined): boolean {
+    if (!this.spec.isSystem) return hasRestoredState(this.spec) && job.hasSucceeded;
+    const edgesOf = ({ points }: Run) => points.map(({ id }) => edgeAt(parsePoint(id).place));
+    const control = this.controls.get(action);
+    return control !== undefined && edgesOf(control).every((edge) => edgesOf(run).includes(edge));
   }
 
   /** Starts a process if the job has none, and runs a control unless the process and the action have had one. False if that fails. */

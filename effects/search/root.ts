@@ -4,8 +4,8 @@
  */
 import { pooled } from '../../harness/search/pooled.ts';
 import { type Point, shapeOf } from '../../harness/search/tree.ts';
+import { pointerOf } from '../../model/input.ts';
 import { concurrentRequestsFor, needsPreparation } from '../drivers/concurrent-requests.ts';
-import { STORES } from '../file/flow-schema.ts';
 import { type Miss, missedIn } from '../file/lookups.ts';
 import type { Action, Spec } from '../file/spec.ts';
 import { parsePoint } from '../history/points.ts';
@@ -45,9 +45,13 @@ const pollingTransactionsOf = (runs: readonly Run[]): string[] => [
  * Whether a name that no run has found may be the reason for a violation. What is counted at a provider depends on no store and no
  * record, and a store that nobody uses doubles nothing.
  */
-function mayExplain({ id }: Miss, { rule, effect }: Run['harms'][number], { effects, books }: Spec): boolean {
+function mayExplain(
+  { id }: Miss,
+  { rule, effect }: Run['harms'][number],
+  { effects, books, installed }: Spec,
+): boolean {
   const [, member = ''] = id.split('/');
-  const isAboutStore = STORES.some((store) => store === member);
+  const isAboutStore = installed.some(({ place }) => pointerOf(place) === id);
   const isAtProvider =
     effects.some(({ name, at }) => name === effect && at !== undefined) && !books.some(({ name }) => name === effect);
   if (isAtProvider) return !isAboutStore && member !== 'books' && member !== 'always';
@@ -132,6 +136,7 @@ function joined(runs: readonly Run[]): Run | undefined {
       polled: runs.flatMap(({ polled = [] }) => polled),
       pollingTransactions: pollingTransactionsOf(runs),
       gaps: Object.fromEntries(runs.flatMap(({ gaps = {} }) => Object.entries(gaps))),
+      lastingWrites: Object.assign({}, ...runs.map(({ lastingWrites }) => lastingWrites)),
       jobTimes: {
         pickupMs: Math.max(...runs.map(({ jobTimes }) => jobTimes?.pickupMs ?? 0)),
         workMs: Math.max(...runs.map(({ jobTimes }) => jobTimes?.workMs ?? 0)),

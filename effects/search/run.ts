@@ -152,6 +152,8 @@ export const runSchema = playedSchema.extend({
   story: z.array(rowSchema),
   /** For each action, its changes at providers and its writes, in words. `nearest.ts` compares these between two runs. */
   deeds: z.record(z.string(), z.array(z.string())).default({}),
+  /** Only of a system: for each action, the names of its lasting writes. */
+  lastingWrites: z.record(z.string(), z.array(z.string())).optional(),
   /** The writes that the idle program repeats, so that their number says nothing. */
   polled: z.array(z.string()).optional(),
   /** The fingerprints of the transactions that the idle program repeats. */

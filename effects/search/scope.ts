@@ -7,7 +7,18 @@ import { MEETINGS } from '../drivers/concurrent-requests.ts';
 import { MAX_EXCHANGES } from '../drivers/port-messages.ts';
 import { lengthText, msOf } from '../file/lengths.ts';
 import { longestHoldOf, retryWindowOf } from '../file/lifetimes.ts';
-import { faultedPortsOf, formOf, hasReplicas, hasWorker, routeOf, routeText, type Spec } from '../file/spec.ts';
+import {
+  databasesOf,
+  faultedPortsOf,
+  formOf,
+  hasRedis,
+  hasReplicas,
+  hasWorker,
+  isBroker,
+  routeOf,
+  routeText,
+  type Spec,
+} from '../file/spec.ts';
 import { inOrderOfReport, type Unseen, unseen, unseenText } from '../history/unseen.ts';
 import { PROGRAM_KINDS } from '../reader/program-kinds.ts';
 import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
@@ -24,7 +35,7 @@ export function scopeOf(
   const effort = effortOf(spec);
   const lines = unseenOf(spec, isContained, cutsPower);
   return {
-    subject: PROGRAM_KINDS[spec.kind].title,
+    subject: spec.isSystem && spec.ownServices.length > 1 ? 'system' : PROGRAM_KINDS[spec.kind].title,
     cases: [...new Set(cases)],
     canPrepare: canPrepare(spec),
     limitations: lines.map(unseenText),
@@ -42,16 +53,17 @@ function canPrepare({ server, effects }: Spec): boolean | null {
 
 /** `not-seen.ts` drops those that the runs refute. */
 function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonly Unseen[] {
-  const { clock, server, database, redis, actions, services, effects } = spec;
+  const { clock, server, installed, actions, services, effects } = spec;
+  const [database] = databasesOf(spec);
   const hasJobs = hasWorker(spec) || jobsOf(spec).length > 0;
-  const hasStatements = database !== undefined || redis !== undefined;
+  const hasStatements = database !== undefined || hasRedis(spec);
   const mocked = services.filter(({ upstream }) => upstream === undefined).map(({ name }) => name);
   const hasUncountedAmounts =
     services.length === 0 || effects.some(({ at, amount }) => at !== undefined && amount === undefined);
   const crashes = hasStatements ? '' : 'crashes between two calls, ';
   const lines = [
     ...limitsOfPorts(spec, isContained),
-    ...limitsOfStartedServices(spec),
+    ...(spec.isSystem ? limitsOfSystem(spec) : limitsOfStartedServices(spec)),
     ...excludedFaultsOf(spec, cutsPower),
     ...(clock === undefined ? [unseen(hasJobs ? 'timers' : 'timeouts')] : limitsOfClock(clock, spec)),
     unseen('uncounted-writes', { more: cutsPower ? '' : `, ${crashes}and fsync without --power-loss` }),
@@ -63,17 +75,20 @@ function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonl
     if (applies) lines.push(unseen(...line));
   };
   addIf(hasWorker(spec), CAN_TELL_CALLERS ? 'no-job' : 'unknown-callers');
-  addIf(hasWorker(spec) && !hasReplicas(spec) && CAN_TELL_CALLERS, 'one-consumer');
-  addIf(hasWorker(spec) && redis !== undefined, 'blocking-pop');
+  addIf(hasWorker(spec) && !hasReplicas(spec) && !spec.isSystem && CAN_TELL_CALLERS, 'one-consumer');
+  addIf(spec.ownServices.some(({ kind }) => kind === 'worker') && hasRedis(spec), 'blocking-pop');
   addIf(!isContained, 'uncontained');
   addIf((spec.guessed ?? []).length > 0, 'guessed');
   addIf(spec.client !== undefined, 'client', { requests: requestsOfClient(spec) });
   addIf(server?.url !== undefined, 'running-server');
-  addIf((database?.ignore ?? redis?.ignore) !== undefined, 'ignored-statements');
+  addIf(
+    installed.some(({ ignore }) => ignore !== undefined),
+    'ignored-statements',
+  );
   addIf(actions.length > 0 && database === undefined, 'between-writes', betweenWrites(spec, isContained, cutsPower));
   addIf(hasStatements && formOf(spec) === 'script', 'script-races');
   addIf(database !== undefined, 'inside-statements', {
-    what: `${database?.kind === 'mysql' ? 'one statement, ' : ''}a stored procedure`,
+    what: `${installed.some(({ kind }) => kind === 'mysql') ? 'one statement, ' : ''}a stored procedure`,
   });
   addIf(actions.length > 1, 'longer-orders');
   addIf(isReused(spec), 'cold-process');
@@ -93,6 +108,17 @@ function limitsOfPorts(spec: Spec, isContained: boolean): readonly Unseen[] {
     const facts = { port, most: MAX_EXCHANGES };
     return [unseen('port-without-faults', { port }), unseen('port-by-order', facts), unseen('port-by-size', facts)];
   });
+}
+
+function limitsOfSystem({ ownServices, installed }: Spec): readonly Unseen[] {
+  const single = ownServices.filter(
+    ({ kind, replicas, hasFaults, run }) => kind !== 'script' && run && hasFaults && replicas === 1,
+  );
+  const neverRestarted = installed.filter((each) => isBroker(each) && !each.has?.includes('restart'));
+  return [
+    ...(single.length > 0 ? [unseen('no-replica', { services: single.map(({ name }) => name).join(', ') })] : []),
+    ...neverRestarted.map(({ name }) => unseen('broker-restart', { broker: name })),
+  ];
 }
 
 /** The harness takes a known id for a request that was deduplicated. Only a book shows whether the user's own service has done that. */
@@ -148,5 +174,9 @@ function limitsOfClock(clock: string, spec: Spec): readonly Unseen[] {
 function betweenWrites(spec: Spec, isContained: boolean, cutsPower: boolean): Unseen['facts'] {
   const [what, faults] = cutsPower ? ['races', 'rivals'] : ['races and kills', 'rivals and kills'];
   const ports = faultedPortsOf(spec, isContained).length > 0 ? ', and at the ports under "allow"' : '';
-  return { what, faults, places: `providers${spec.redis === undefined ? '' : ' and Redis'}${ports}` };
+  return {
+    what,
+    faults,
+    places: `providers${spec.isSystem ? ', other services' : ''}${hasRedis(spec) ? ' and Redis' : ''}${ports}`,
+  };
 }

@@ -16,18 +16,20 @@ import { usualAnswersIn } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { horizonOf } from '../file/horizon.ts';
 import { hasWorker } from '../file/spec.ts';
+import { isLastingWrite, nameOfWrite } from '../history/edges.ts';
 import { type CallEvent, callsIn, changesIn } from '../history/events.ts';
 import { type History, hasSucceeded, inOrderOfBeginning } from '../history/history.ts';
 import { jobTimesIn } from '../history/job-times.ts';
 import { deliveriesIn } from '../history/jobs.ts';
 import { BACKGROUND, kindOfCall, lanesOf } from '../history/lanes.ts';
 import { newsIn } from '../history/news.ts';
-import { exchangeAt, parsePoint, placeOfStatement, statementAt } from '../history/points.ts';
-import { hasWritten } from '../history/statements.ts';
+import { edgeAt, exchangeAt, parsePoint, statementAt } from '../history/points.ts';
+import { endOfTransaction, hasWritten } from '../history/statements.ts';
 import { isClockStep } from '../history/time.ts';
 import { inOrderOfReport, type Unseen, unseen } from '../history/unseen.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import { writersIn } from './coverage.ts';
+import { withoutNeedlessFaults } from './edge-points.ts';
 import { problemOf, reportUnnamedItems, unknownReadText } from './problems.ts';
 import type { Run } from './run.ts';
 
@@ -41,6 +43,7 @@ const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
 
 export function summaryOf(context: RunContext, recording: Recording, history: History): Run {
   const { spec, time, scheduler, isFaultless } = context;
+  const { databases } = context.deployment;
   const hideSecrets = context.deployment.credentials.hiding(context.nonce);
   const scrubbed: Scrub = (text) => context.scrubbed(hideSecrets(text));
 
@@ -70,7 +73,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     hasHung: hasOnlyHung,
     unjudged: problem === undefined ? null : scrubbed(problem.message),
     blame: problem?.fault ?? null,
-    warnings: [...new Set([...(context.database?.warnings ?? []), ...warnings])].map(scrubbed),
+    warnings: [...new Set([...databases.flatMap((each) => each.warnings), ...warnings])].map(scrubbed),
     unseen: unseenIn(context, scrubbed),
     idle: idleCallsOf(context).map(scrubbed),
     names: { found, missed: missed.map((miss) => ({ ...miss, text: scrubbed(miss.text) })) },
@@ -79,7 +82,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     pollingTransactions: [...context.polls.pollingTransactions],
     answers: isFaultless ? usualAnswersIn(history.events) : [],
     jobs: isFaultless ? backgroundKindsIn(history).map(scrubbed) : [],
-    tables: context.schedule.length === 0 ? Object.fromEntries(context.database?.tables ?? []) : {},
+    tables: context.schedule.length === 0 ? Object.fromEntries(databases.flatMap(({ tables }) => [...tables])) : {},
     orders: recording.ordersByEffect ?? {},
     ...(isFaultless && { requestMs: Object.fromEntries(context.requestMs), gaps: context.gaps }),
     ...(context.schedule.length === 0 && requestsOf(history)),
@@ -91,7 +94,8 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     ...(recording.sequels && { sequels: [...recording.sequels] }),
     ...(context.isGapTooLong && { isGapTooLong: true }),
     horizonMs: scheduler.isVirtual ? horizonOf(spec) : spec.limits.repairMs,
-    ...(hasWorker(spec) && workerFactsOf(context, history)),
+    ...((hasWorker(spec) || spec.isSystem) && workerFactsOf(context, history)),
+    ...(spec.isSystem && { workerStatements: pointsOfTimers(context) }),
     ...(context.path.outlasted.size > 0 && { hasOutlastedOutage: true }),
     ...(scheduler.isVirtual && {
       time: { jumpMs: time?.jumpMs, turnMs: time?.turnMs, hasSkipped: maySkipMatter(context, violations) },
@@ -140,14 +144,17 @@ function requestsOf({ operations }: History): Pick<Run, 'sentActions' | 'firstRe
 /** The fault points of the run. One has no faults if its call is a poll, or if the driver has `spared` it as the program's upkeep. */
 function pointsOf(context: RunContext, { spared = [] }: Recording): Run['points'] {
   const { points } = context.faults.injector;
-  return points.map((point) => {
+  const needed = context.spec.isSystem ? withoutNeedlessFaults(points, context.events) : points;
+  return needed.map((point) => {
     const isSpared = spared.includes(point.id) || isAtPoll(point, context) || isNeedlessSize(point, points);
     return { ...point, faults: isSpared ? [] : [...point.faults] };
   });
 }
 
-function isAtPoll({ id, call }: Point, { faults, polls, events }: RunContext): boolean {
+function isAtPoll({ id, call }: Point, { faults, polls, events, spec }: RunContext): boolean {
   const { place } = parsePoint(id);
+  /** The routine of a system is no point at all. Of any other loop, the first round keeps its faults. */
+  if (spec.isSystem) return id !== `${call}#1` && polls.isRepeated(place);
   const isStatementOfWorker = faults.ofWorker.has(id) && statementAt(place) !== undefined;
   if (isStatementOfWorker ? polls.isRoutine(place) : polls.isPolled(place)) return true;
   /** Any other call that the worker or a slow timer repeats may be a loop inside a job, and its first round keeps its faults. */
@@ -159,6 +166,21 @@ function isAtPoll({ id, call }: Point, { faults, polls, events }: RunContext): b
   return polls.isRepeated(place) || callsIn(events).some(isIdleWrite);
 }
 
+/** The points of a system at which a slow timer has read, or has ended a transaction that changed nothing. */
+function pointsOfTimers({ faults, events }: RunContext): string[] {
+  const calls = callsIn(events);
+  const writes = calls.filter((call) => hasWritten(call, events));
+  const commits = writes.flatMap((write) => (write.access?.isInTransaction && endOfTransaction(write, events)) || []);
+  const mayMatter = (call: CallEvent) =>
+    call.isStatement ? writes.includes(call) || commits.includes(call) : call.sort !== 'read';
+  const placesOfWork = new Set(calls.filter(mayMatter).map(({ place }) => place));
+  const pointsOfWork = new Set(calls.filter(mayMatter).map(({ exposure }) => exposure?.point));
+  return [...faults.late].filter((id) => {
+    const { place, companion } = parsePoint(id);
+    return companion === undefined ? !pointsOfWork.has(id) : !placesOfWork.has(place);
+  });
+}
+
 function workerFactsOf(context: RunContext, history: History): Partial<Run> {
   const { spec, faults, polls, races, isFaultless } = context;
   const { events } = history;
@@ -167,9 +189,11 @@ function workerFactsOf(context: RunContext, history: History): Partial<Run> {
     const statement = statementAt(parsePoint(pointId).place);
     return statement !== undefined && !writers.some(({ label }) => label === statement.label);
   };
+  const pointsOfJobCalls = callsIn(events).flatMap((call) => (call.isOfWorker && call.exposure?.point) || []);
+  const pointsInJobs = new Set([...faults.ofWorker, ...pointsOfJobCalls]);
   return {
     waitsForJob: races.hasHeldJobInVain,
-    hasPointInJob: faults.injector.points.some((point) => faults.ofWorker.has(point.id) && !isAtPoll(point, context)),
+    hasPointInJob: faults.injector.points.some((point) => pointsInJobs.has(point.id) && !isAtPoll(point, context)),
     hasTwoConsumers: races.hasSeenTwoConsumers,
     workerStatements: [...faults.ofWorker].filter(isAtStatementWithoutEffect),
     ...(isFaultless && {
@@ -183,7 +207,7 @@ function workerFactsOf(context: RunContext, history: History): Partial<Run> {
 function idleCallsOf(context: RunContext): string[] {
   const { spec, faults, events, polls } = context;
   const pollsOfServer = faults.injector.points
-    .filter(({ id }) => !faults.ofWorker.has(id))
+    .filter(({ id }) => !faults.ofWorker.has(id) || spec.isSystem)
     .map(({ id }) => parsePoint(id).place)
     .filter((place) => polls.isPolled(place) && exchangeAt(place) === undefined)
     .map((place) => statementAt(place)?.label ?? place);
@@ -259,7 +283,10 @@ function explanationOf(
   const { spec, root, tracer } = context;
   const replay = tracer?.isSpoilt === false ? { record: tracer.record.name, sightings: tracer.sightings } : undefined;
   const stderr = stderrOf(context, violations);
-  const { findings, trace } = explain(spec, history, violations, { root, stderr, replay, scrubbed });
+  const usualWrites = root?.lastingWrites?.[context.action?.name ?? ''];
+  const { findings, trace } = explain(spec, history, violations, { root, stderr, replay, scrubbed, usualWrites });
+  /** The failures of a system are grouped by the edge of their last fault. */
+  const edge = edgeAt(parsePoint(context.faults.injector.played.at(-1)?.at ?? '').place);
   const harms = findings.map(({ rule, effect, order, harm, cause, fix, reason, isTraceable, seen }) => {
     const facts = Object.entries(reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]);
     return {
@@ -269,7 +296,7 @@ function explanationOf(
       harm: scrubbed(harm),
       cause: scrubbed(cause),
       fix,
-      reason: { code: reason.code, facts: Object.fromEntries(facts) },
+      reason: { code: reason.code, facts: { ...Object.fromEntries(facts), ...(edge && { edge }) } },
       ...(isTraceable && { isTraceable }),
       ...(seen && { lastChange: scrubbed(seen) }),
     };
@@ -278,22 +305,38 @@ function explanationOf(
 }
 
 /** Servers log much, so the end of stderr is shown only if it names an error, or if nothing else says what went wrong. */
-function stderrOf({ spec, target, watchdog }: RunContext, violations: readonly Violation[]): string | undefined {
+function stderrOf(
+  { spec, target, watchdog, deployment }: RunContext,
+  violations: readonly Violation[],
+): string | undefined {
+  const failing = spec.isSystem ? deployment.instances.find(({ program }) => program?.error) : undefined;
+  if (failing !== undefined) return `${failing.program?.error} (${failing.name})`;
   if (spec.server === undefined || target === undefined) return undefined;
   const isUnexplained = watchdog.limit !== undefined || violations.some(({ rule }) => rule === 'EFFECT-WORKS');
   return target.error ?? (isUnexplained && target.process.output.stderr.trim() !== '' ? target.said : undefined);
 }
 
 /** What the run has changed, so that a failing schedule can be compared with the nearest one that passes. */
-function writesOf({ action, polls }: RunContext, { events }: History, scrubbed: Scrub): Pick<Run, 'deeds' | 'polled'> {
-  const writes = callsIn(events).filter((call) => hasWritten(call, events));
-  const isRepeated = (call: CallEvent) => polls.isPoll(call) || polls.isRepeated(placeOfStatement(call.to, call.label));
-  const wrote = ({ label }: CallEvent) => scrubbed(`"${label}" wrote`);
+function writesOf(
+  { action, polls, spec }: RunContext,
+  { events }: History,
+  scrubbed: Scrub,
+): Pick<Run, 'deeds' | 'polled' | 'lastingWrites'> {
+  const writes = callsIn(events).filter((call) => (spec.isSystem ? isLastingWrite : hasWritten)(call, events));
+  const isRepeated = (call: CallEvent) => polls.isPoll(call) || polls.isRepeated(call.place ?? '');
+  const wrote = (call: CallEvent) =>
+    scrubbed(spec.isSystem ? `${nameOfWrite(call)} took effect` : `"${call.label}" wrote`);
   const changes = [
     ...events.flatMap(changesIn).map(changeText),
     ...writes.filter((call) => !isRepeated(call)).map(wrote),
   ];
-  return { deeds: { [action?.name ?? '']: changes }, polled: [...new Set(writes.filter(isRepeated).map(wrote))] };
+  const name = action?.name ?? '';
+  const lasting = writes.filter((call) => !isRepeated(call)).map(nameOfWrite);
+  return {
+    deeds: { [name]: changes },
+    polled: [...new Set(writes.filter(isRepeated).map(wrote))],
+    ...(spec.isSystem && { lastingWrites: { [name]: lasting } }),
+  };
 }
 
 /** The kinds of calls that the program has made while no request was open. Later runs need them to tell who made a call. */

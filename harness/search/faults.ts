@@ -247,9 +247,18 @@ const STATEMENT_FAULTS = {
   'serialization-failure': { effect: 'never', reply: 'true', text: 'its transaction failed with a conflict' },
 } as const satisfies Readonly<Record<string, CallFault>>;
 
-export type MessageFault = CallFaultName | keyof typeof STATEMENT_FAULTS;
+/** At a call to one of the user's own services, or at a broker's delivery. The client has a fault of this name too. */
+const CALLEE_FAULTS = {
+  restart: { effect: 'now', reply: 'true', text: 'the callee was restarted' },
+} as const satisfies Readonly<Record<string, CallFault>>;
+
+export type MessageFault = CallFaultName | keyof typeof STATEMENT_FAULTS | keyof typeof CALLEE_FAULTS;
 /** All that can happen to a message of the program, in any protocol. */
-export const MESSAGE_FAULTS: Readonly<Record<MessageFault, CallFault>> = { ...CALL_FAULTS, ...STATEMENT_FAULTS };
+export const MESSAGE_FAULTS: Readonly<Record<MessageFault, CallFault>> = {
+  ...CALL_FAULTS,
+  ...STATEMENT_FAULTS,
+  ...CALLEE_FAULTS,
+};
 
 /** After the payment on a provider's page. */
 const BUYER_FAULTS = {

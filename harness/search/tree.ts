@@ -138,14 +138,14 @@ const LEADING: readonly FaultName[] = [
 const LEAD = 3;
 const LAST_ROUND = Number.MAX_SAFE_INTEGER;
 
-/** The order of play for single faults. Kinds and actions take turns, so that none with hundreds of points keeps the others waiting. */
+/** The order of play for single faults. Kinds, actions and the edges of a system take turns, so that none with hundreds of points keeps the others waiting. */
 export function inTurns(schedules: readonly FaultSchedule[], comesLast?: ComesLast): readonly FaultSchedule[] {
   const turns = new Map<string, number>();
   return schedules
     .map((schedule) => {
       const [first, second] = schedule;
       if (first === undefined || second !== undefined) return { schedule, round: 0, rank: 0 };
-      const queue = `${first.fault} ${/^[^/ (]*\//.exec(first.at) ?? ''}`;
+      const queue = `${first.fault} ${/^[^/ (]*\/([\w-]+>[\w-]+)?/.exec(first.at)?.[0] ?? ''}`;
       const turn = (turns.get(queue) ?? 0) + 1;
       turns.set(queue, turn);
       /** It finds a race by luck. A search that ends at its first failure should end at the rival that forces it. */

@@ -170,46 +170,38 @@ function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unkn
   return { ...conceal(Object(run)), points, broken, alsoBroken, ending: end };
 }
 
-const commandsOf = ({
-  written: { run, worker },
-  server,
-  client,
-  setup,
-  recover,
-  effects,
-  given,
-  books,
-  always,
-  database,
-  actions,
-  services,
-}: EffectsSpec): readonly string[] =>
-  [
-    run ?? server?.run ?? '',
+const routesOf = (spec: EffectsSpec) => [...spec.effects, ...EFFECTS.flowPartsOf(spec)].flatMap(({ routes }) => routes);
+
+function commandsOf(spec: EffectsSpec): readonly string[] {
+  const { client, setup, recover, installed, ownServices } = spec;
+  const [first, ...further] = ownServices;
+  return [
+    first.run ?? '',
     client,
-    worker,
+    ...further.map(({ run }) => run),
     setup,
     recover,
-    database?.setup,
-    ...[...effects, ...given, ...actions, ...books, ...always].flatMap(({ routes }) => routes.map((each) => each.run)),
-    ...services.map((each) => each.run),
+    ...installed.map((each) => each.setup),
+    ...routesOf(spec).map(({ run }) => run),
   ].filter((command) => command !== undefined);
+}
 
 function concealingOf(spec: EffectsSpec): ReturnType<typeof concealing> {
   const { server } = spec;
-  const inherited = [...(spec.passEnv ?? []), ...(spec.database?.server?.split(':').slice(1) ?? [])];
+  const inherited = [
+    ...(spec.passEnv ?? []),
+    ...spec.installed.flatMap((each) => each.server?.split(':').slice(1) ?? []),
+  ];
   const passed = inherited.map((name) => [name, process.env[name]] as const);
-  const headers = [
-    server,
-    ...[...spec.effects, ...spec.given, ...spec.actions, ...spec.books, ...spec.always].flatMap(({ routes }) => routes),
-  ]
+  const passwords = spec.installed.map(({ password }) => ['PASSWORD', password] as const);
+  const headers = [server, ...spec.ownServices, ...routesOf(spec)]
     .flatMap((each) => Object.entries(each?.headers ?? {}))
     .filter(([name]) => /auth|key|token|secret|cookie|signature/i.test(name));
   return concealing(
     commandsOf(spec),
     process.env,
     headers.map((header) => header.join(': ')),
-    [...Object.entries(spec.env ?? {}), ...Object.entries(server?.env ?? {}), ...passed],
+    [...[spec, ...spec.ownServices].flatMap(({ env = {} }) => Object.entries(env)), ...passwords, ...passed],
   );
 }
 

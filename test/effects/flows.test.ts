@@ -28,7 +28,7 @@ it.each([
   ['env: DATABASE_URL, ', '', /Nothing leads the program to this database/],
   ['\ndatabase:', '\n# database:', /"sql" needs a "database"/],
   ['"env:TEST_SERVER"', 'postgres://me:secret@db', /Put the URL into a variable/],
-  ['version: 2', 'version: 3', /line 3/],
+  ['version: 2', 'version: 4', /line 3.*1, 2, 3/],
   ['after: pay', 'after: pai', /The file has no "pai". The nearest known name is "pay"/],
   ['after: pay', 'after: refund', /comes after itself/],
   ['undoes: charge', 'undoes: charges', /no "charges"/],

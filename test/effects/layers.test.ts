@@ -14,6 +14,7 @@ const LAYERS = [
   'provider',
   'database',
   'brokers',
+  'edges',
   'reader',
   'drivers',
   'search',

@@ -1,7 +1,7 @@
 /** What an effects file says about hooks: which program or API they are, and what keeps the books. */
 
 import { MEANING_NAMES } from '../../../effects/file/answer-schema.ts';
-import { type Effect, routeOf, type Spec } from '../../../effects/file/spec.ts';
+import { databasesOf, type Effect, routeOf, type Spec } from '../../../effects/file/spec.ts';
 import { PRESETS } from '../../../effects/provider/presets/index.ts';
 import { EFFECTS_FILE, readSpec } from '../../../effects/reader/read.ts';
 import { isObject } from '../../../io/values.ts';
@@ -28,7 +28,7 @@ export const HOOKS_FILE: DocumentKind<HooksFile> = { ...EFFECTS_FILE, read: read
 export function withoutSamples({ spec, binding, urlIn }: HooksFile): Described {
   const { run, server, env, passEnv, cwd } = spec;
   const services = spec.services.map(({ name, env }) => ({ name, env }));
-  const database = spec.database && { env: spec.database.env };
+  const [database] = databasesOf(spec).map(({ env }) => ({ env }));
   return { spec: { run, server, env, passEnv, cwd, services, database }, binding, urlIn };
 }
 
@@ -39,16 +39,19 @@ const withBinding = (file: HooksFile, bound: Parsed<Bound>): Parsed<HooksFile> =
   bound.ok ? parsed({ ...file, ...bound.value }) : bound;
 
 function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
-  const isBare = isObject(value) && ['run', 'serve', 'mcp'].every((kind) => value[kind] === undefined);
+  const isBare =
+    isObject(value) && value.version !== 3 && ['run', 'serve', 'mcp'].every((kind) => value[kind] === undefined);
   /** In a file without a program, the sidecar is the program that calls. */
   const read = readSpec(isBare ? { ...value, run: 'finality sidecar' } : value, lineOf, { isOfHooks: true });
   if (!read.ok) return read;
   const spec = read.value;
   const idle = IDLE.find((name) => name in spec);
   if (idle !== undefined) return refused(`/${idle}`, `Hooks have no use for "${idle}".`, 'Remove it.');
-  if (spec.database?.server !== undefined)
+  if (spec.isSystem) return refused('/version', 'Hooks are one program, and no system.', 'Write "version": 2.');
+  const [database] = databasesOf(spec);
+  if (database?.server !== undefined)
     return refused('/database/server', 'For hooks the harness starts the database itself.', 'Remove "server".');
-  if (spec.database !== undefined && isBare)
+  if (database !== undefined && isBare)
     return refused('/database', 'The file names no program that could use it.', 'Add "serve" or "run", or remove it.');
   for (const service of spec.services) {
     const other = (['host', 'command', 'upstream'] as const).find((name) => name in service);

@@ -1,8 +1,9 @@
 /**
- * EFFECT-INVARIANT: a query under `always` gives a wrong result. There are two kinds of invariant:
+ * EFFECT-INVARIANT: a query under `always` gives a wrong result. There are three kinds of invariant:
  * - A plain one looks for what must not exist, such as a negative balance, and must find nothing.
  * - One with `"unchangedAfter": "cancel"` reads a value, such as the stock. Once every customer has cancelled, that must be
  *   what it was before the first action.
+ * - A `sum` adds up values from several services, and must end as it began.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { excerpt } from '../../../model/excerpt.ts';
@@ -18,6 +19,7 @@ import {
   wasRefused,
 } from '../../history/history.ts';
 import { isNothing, oneLine } from '../../history/records.ts';
+import { isBalanced, isComplete, movesOf } from '../../history/sums.ts';
 import { namesOf } from '../counting.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 
@@ -25,7 +27,9 @@ export const INVARIANT: Rule = {
   statement: 'What the file lists under always is true in the end.',
   cases: ({ always }) => namesOf(always),
   check: ({ spec, history }) =>
-    spec.always.filter((each) => isDue(each, history)).flatMap((each) => violationOf(each, history) ?? []),
+    spec.always
+      .filter((each) => isDue(each, history))
+      .flatMap((each) => (each.terms ? violationOfSum(each, history) : violationOf(each, history)) ?? []),
   situation: {
     otherwise: 'it was never due: no run ended with the action of its "unchangedAfter" for every customer',
     aroseFor: ({ spec, history }) => namesOf(spec.always.filter((each) => isDue(each, history))),
@@ -40,6 +44,7 @@ function isDue(invariant: Invariant, history: History): boolean {
   const wasReadAt = (moment: Snapshot['moment']) => valuesIn(snapshotAt(moment, history), invariant).length > 0;
   const { unchangedAfter } = invariant;
   if (!wasReadAt('end')) return false;
+  if (invariant.terms !== undefined) return readingsOfSum(invariant, history) !== undefined;
   if (unchangedAfter === undefined) return true;
   return wasReadAt('start') && isLastForEveryCustomer(unchangedAfter, history);
 }
@@ -61,6 +66,27 @@ function violationOf(invariant: Invariant, history: History): RuleViolation | un
   const violation = { name, text: `the invariant ${name} is broken`, seenIn: snapshot === end ? undefined : snapshot };
   if (action === undefined) return { ...violation, text: `${violation.text}: it finds ${now}` };
   return { ...violation, seen: { code: 'invariant/changed', facts: { action, before: shown(initial), now } } };
+}
+
+/** Undefined unless all its terms could be read in the end. */
+function readingsOfSum({ name }: Invariant, history: History) {
+  const readingAt = (moment: Snapshot['moment']) =>
+    snapshotAt(moment, history)?.invariants.find((each) => each.name === name);
+  const [first, last] = [readingAt('start'), readingAt('end')];
+  return first && last && isComplete(last) ? { first, last } : undefined;
+}
+
+function violationOfSum(sum: Invariant, history: History): RuleViolation | undefined {
+  const { first, last } = readingsOfSum(sum, history) ?? {};
+  if (first === undefined || last === undefined || isBalanced(first, last)) return undefined;
+  const terms = movesOf(first, last).map(({ text, from, to }) =>
+    from === to ? `${text} stayed ${to}` : `${text} went from ${from} to ${to}`,
+  );
+  return {
+    name: sum.name,
+    text: `the sum ${sum.name} began as ${first.value}, and ended as ${last.value}`,
+    seen: { code: 'invariant/sum', facts: { terms: terms.join('; ') } },
+  };
 }
 
 /** Every other operation that was not refused has a clear outcome, and its customer has succeeded with this action after it. */

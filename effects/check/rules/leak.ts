@@ -3,7 +3,7 @@
  * database counts as such a hold.
  */
 import { property } from '../../../properties/registry.ts';
-import { callsIn, isToOwnStore, isUnclear } from '../../history/events.ts';
+import { callsIn, isInternal, isUnclear } from '../../history/events.ts';
 import { type History, hasSucceeded, type Operation, wasRefused } from '../../history/history.ts';
 import type { Account } from '../accounts.ts';
 import { leftText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
@@ -45,7 +45,7 @@ function mayBeLeft({ expected, events, isAtProvider }: Account, history: History
   if (restrictsWhatIsLeft) return true;
   const writes = isAtProvider
     ? callsIn(events).filter(({ changes, fault }) => changes.length > 0 || fault === 'late')
-    : callsIn(history.events).filter(isToOwnStore);
+    : callsIn(history.events).filter(isInternal);
   return writes.some(isUnclear);
 }
 

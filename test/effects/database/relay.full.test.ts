@@ -28,7 +28,10 @@ async function urlsOf(kind: DatabaseKind, parameters = '') {
   vi.stubEnv('TEST_SERVER', users.url() + parameters);
   const server = new DatabaseServer({ kind, server: 'env:TEST_SERVER' }, users.parent);
   onTestFinished(() => server.close());
-  const database = new Database(server, { isPruned: true, isKeeping: false });
+  const database = new Database({ kind, name: 'database', place: ['database'] }, server, {
+    isPruned: true,
+    isKeeping: false,
+  });
   const through = await opened(database, users.parent);
   const rows = async (sql: string) => (await database.query('the test', sql, () => undefined)).json;
   await rows('create table t (a int unique)');
@@ -168,7 +171,7 @@ describe('PostgreSQL', () => {
 describe('Redis', () => {
   async function addresses() {
     const parent = mkdtempSync(join(SERVERS.mysql.parent, 'redis-'));
-    const { port } = new URL(await opened(new Redis(), parent));
+    const { port } = new URL(await opened(new Redis({ kind: 'redis', name: 'redis', place: ['redis'] }), parent));
     return {
       through: { host: '127.0.0.1', port: Number(port) },
       direct: { path: join(parent, String(readdirSync(parent)), 'db', 'socket') },

@@ -1,7 +1,6 @@
 /** A server that stands for the user's own: on a port, with TLS, and with a database `shop`. */
 import { execFileSync } from 'node:child_process';
 import { chownSync, mkdtempSync, rmSync, statSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, onTestFinished } from 'vitest';
@@ -11,6 +10,9 @@ import { POSTGRES } from '../../../effects/database/postgres.ts';
 import { premisesIn, START_MS } from '../../../effects/database/premises.ts';
 import type { Store } from '../../../effects/database/store.ts';
 import type { DatabaseKind } from '../../../effects/file/flow-schema.ts';
+import type { Spec } from '../../../effects/file/spec.ts';
+import { openNetwork } from '../../../effects/sandbox/network.ts';
+import { Topology } from '../../../effects/sandbox/topology.ts';
 import type { Process } from '../../../io/launch/process.ts';
 import { freePort } from '../../free-port.ts';
 
@@ -79,16 +81,15 @@ export async function usersServer(kind: DatabaseKind) {
 
 /** Opens the store for a run that tries no faults, until the test ends. Returns its URL. */
 export async function opened(store: Store, parent: string): Promise<string> {
-  const listen = () =>
-    new Promise((done) => {
-      const server = createServer().listen(0, '127.0.0.1', () => done(server));
-    });
+  const spec = { ownServices: [], installed: [store.service] } as unknown as Spec;
+  const topology = new Topology(spec, openNetwork());
+  await topology.open(undefined);
   const nothing = () => {};
-  const site = { folder: join(parent, 'site'), network: { listen } };
+  const site = { folder: join(parent, 'site'), topology };
   const deployment = { credentials: new Set() };
   const polls = { isLearningRoutine: false };
-  const host = { spec: {}, site, lookups: { miss: nothing }, deployment, polls, refuse: nothing };
-  onTestFinished(() => store.close());
+  const host = { spec, site, lookups: { miss: nothing }, deployment, polls, refuse: nothing };
+  onTestFinished(() => store.close().then(() => topology.close()));
   await store.open(host as unknown as Host);
-  return String(store.value(`${store.member}.url`));
+  return String(store.value('url'));
 }

@@ -18,8 +18,8 @@ async function socketPair(): Promise<[Socket, Socket]> {
 
 async function relayed(sent: ExchangeWatcher['sent']) {
   const [[program, near], [far, server]] = [await socketPair(), await socketPair()];
-  const watcher = { isWatching: () => true, sent, pushed: async () => {} };
-  new Connection(near, far, 1, () => watcher);
+  const watcher = { isWatching: () => true, gathering() {}, sent, pushed: async () => {} };
+  new Connection(near, far, { port: 1 }, () => watcher);
   return { program, server };
 }
 

@@ -24,7 +24,8 @@ const call = (label: string, more: Partial<CallEvent> = {}): CallEvent => ({
 });
 
 function command(label: string, more: Partial<CallEvent> = {}): CallEvent {
-  const access = { kind: 'write', tables: label.split(' ').slice(1), connection: 1, isInTransaction: false } as const;
+  const tables = label.split(' ').slice(1);
+  const access = { isRedis: true, kind: 'write', tables, connection: 1, isInTransaction: false } as const;
   return call(label, { to: 'redis', isStatement: true, access, ...more });
 }
 

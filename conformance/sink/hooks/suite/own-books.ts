@@ -2,7 +2,7 @@
 
 import { needsId } from '../../../../effects/drivers/client-order.ts';
 import { itemsOfOrder } from '../../../../effects/drivers/items.ts';
-import { isFirst, type Route, routeOf } from '../../../../effects/file/spec.ts';
+import { databasesOf, isFirst, type Route, routeOf } from '../../../../effects/file/spec.ts';
 import { isNothing, oneLine } from '../../../../effects/history/records.ts';
 import { timeoutSignal, within } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
@@ -55,7 +55,7 @@ export async function setUp({ file }: Source, connection: Connection): Promise<v
 
 /** `connection` must lead to the template of the database. */
 export async function setUpDatabase({ file }: Source, connection: Connection): Promise<void> {
-  const command = file?.spec.database?.setup;
+  const command = file && databasesOf(file.spec)[0]?.setup;
   if (command !== undefined) await outputOf(command, connection, { isQuery: false, limitMs: MIGRATION_MS });
 }
 

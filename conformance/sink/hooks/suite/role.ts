@@ -1,6 +1,7 @@
 /** The vendor's part of a sink under test. The protocol is the kit's, which the suite for sinks tests. */
 
 import * as z from 'zod';
+import { databasesOf } from '../../../../effects/file/spec.ts';
 import { WITHOUT_POWER_LOSS } from '../../../../harness/power/coverage.ts';
 import type { Target } from '../../../../harness/process/targets/target.ts';
 import { defineRole } from '../../../../harness/role.ts';
@@ -39,15 +40,9 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
   const without = [...(spec?.without ?? []), ...(provided?.without ?? [])];
   const invariants = (spec?.always ?? []).map((each) => `always ${each.name}`);
   const audits = Object.values(spec?.written?.always ?? {}).map(({ run }) => run);
-  const commands = [
-    spec?.run?.replace(/^stdio:/, ''),
-    spec?.server?.run,
-    url,
-    spec?.setup,
-    spec?.database?.setup,
-    ...audits,
-  ];
-  const databases = spec?.database && new SharedServer(spec.database);
+  const [database] = spec === undefined ? [] : databasesOf(spec);
+  const commands = [spec?.run?.replace(/^stdio:/, ''), spec?.server?.run, url, spec?.setup, database?.setup, ...audits];
+  const databases = database && new SharedServer(database);
   return parsed({
     ...COMMON,
     name,

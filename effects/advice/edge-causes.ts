@@ -1,0 +1,36 @@
+/** A part of the table in `causes.ts`: the reasons of a system of several services. `why-edges.ts` writes each cause from the trace. */
+import { GUARD } from './flow-causes.ts';
+
+export const EDGES = {
+  'edge/carried-out-twice': {
+    cause: '{seen}',
+    fix: 'give each step a key that is the same in every try, and let {service} record that key in one transaction with its write',
+  },
+  'edge/overtaken': {
+    cause: '{seen}',
+    fix: 'let {service} record a compensation even if it finds nothing to undo, and refuse a step that arrives after its compensation',
+  },
+  'edge/forgotten': {
+    cause: '{seen}',
+    fix: 'let {service} write what it promises to a store before it responds',
+  },
+  'edge/lost-by-broker': {
+    cause: '{seen}',
+    fix: 'make the queue or the stream durable, publish persistent messages, and subscribe again when the connection breaks',
+  },
+  'edge/never-redelivered': {
+    cause: '{seen}',
+    fix: 'let {service} acknowledge a message only after its work is done, and subscribe again when its connection breaks',
+  },
+  'edge/never-published': {
+    cause: '{seen}',
+    fix: 'let {service} write the message to an outbox, in one transaction with its other writes, and publish it from there until the broker has confirmed it',
+  },
+  'edge/half-done': {
+    cause: '{seen}',
+    fix: 'make writes to one store in one transaction. Across services, record the transaction before its first step, and after an error or a restart finish it or undo it: only a refusal says that a step did nothing',
+  },
+  'edge/race': { cause: '{seen}', fix: `${GUARD}. A lock in one process does not hold across replicas` },
+  'edge/seen': { cause: '{seen}', fix: '' },
+  'invariant/sum': { cause: '{terms}', fix: '' },
+} as const;

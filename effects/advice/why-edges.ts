@@ -1,0 +1,180 @@
+/**
+ * Explains a failure of a system of several services. A cause has up to three parts: what each fault did, the pattern that followed it,
+ * and how the lasting writes differ from those of the run without faults. A pattern is named only if the trace shows it.
+ */
+import { isLastingWrite, nameOfWrite, senderOf, writesFor } from '../history/edges.ts';
+import { type CallEvent, CLIENT, type Event, orderCountIn } from '../history/events.ts';
+import { sentAt, timeOf } from '../history/time.ts';
+import type { EDGES } from './edge-causes.ts';
+import { type FailureContext, faultText } from './failure-context.ts';
+import type { Explanation } from './finding.ts';
+import { advise } from './reasons.ts';
+
+const MAX_WRITES = 3;
+
+interface Pattern {
+  readonly code: Exclude<keyof typeof EDGES, 'invariant/sum'>;
+  /** Whole sentences, or nothing. */
+  readonly text: string;
+  /** The one that has to change. */
+  readonly service?: string;
+  readonly culprits: readonly CallEvent[];
+}
+
+/** What the patterns look at. */
+interface Trace {
+  readonly events: readonly Event[];
+  readonly calls: readonly CallEvent[];
+  /** The last message that got a fault. */
+  readonly hit: CallEvent | undefined;
+  readonly writes: readonly CallEvent[];
+  /** The names of the writes that the run without faults has, and this one lacks. */
+  readonly missing: readonly string[];
+}
+
+/** `usualWrites` has the names of the lasting writes of this action without faults. */
+export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly string[]): Explanation {
+  const { events, calls, finding } = failure;
+  const writes = calls.filter((call) => isLastingWrite(call, events));
+  const made = writes.map(nameOfWrite);
+  const missing = [...new Set(usualWrites)].filter((name) => !made.includes(name));
+  const trace: Trace = { events, calls, hit: calls.findLast(({ fault }) => fault !== null), writes, missing };
+  const pattern =
+    overtaken(trace) ??
+    carriedOutTwice(trace) ??
+    forgotten(trace) ??
+    neverRedelivered(trace) ??
+    neverPublished(trace) ??
+    raced(trace) ??
+    halfDone(trace) ??
+    unknownPattern(trace, usualWrites);
+
+  const tries = calls.filter(({ place }) => place === trace.hit?.place);
+  for (const call of [...pattern.culprits, ...tries, ...writes.slice(-2 * MAX_WRITES)]) failure.mentioned.add(call);
+  const lacks = missing.length === 0 ? '' : `Unlike without faults, ${listOf(missing)} never took effect`;
+  const terms = finding.reason.code === 'invariant/sum' ? `The terms: ${finding.cause}` : '';
+  const sentences = [faultsIn(events) || 'no fault was injected', pattern.text, lacks, terms];
+  const seen = sentences.filter((sentence) => sentence !== '').join('. ');
+  return { ...advise(pattern.code, { seen, service: pattern.service ?? '' }), culprits: pattern.culprits };
+}
+
+function listOf(names: readonly string[]): string {
+  const shown =
+    names.length > MAX_WRITES ? [...names.slice(0, MAX_WRITES), `${names.length - MAX_WRITES} more`] : names;
+  return shown.length < 2 ? shown.join() : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
+}
+
+function messageText({ sort, from, to, label, isStatement }: CallEvent): string {
+  if (sort === 'deliver') return `${to} sent "${label}" to ${from}`;
+  return `${from} sent ${isStatement || (sort !== 'call' && sort !== 'read') ? `"${label}"` : label} to ${to}`;
+}
+
+/** An outage is told once. */
+function faultsIn(events: readonly Event[]): string {
+  const sentences = events.flatMap((event) => {
+    if (event.type === 'note') return event.isInjection ? `the ${event.party} ${event.text}` : [];
+    if (event.type === 'late' || event.fault === null) return [];
+    const response = event.status === undefined || event.fault === 'late' ? '' : `, which answered ${event.status}`;
+    return `${messageText(event)}${response}, and ${faultText(event)}`;
+  });
+  return [...new Set(sentences)].join('. Then ');
+}
+
+const isHandled = ({ sort }: CallEvent): boolean => sort === 'call' || sort === 'read' || sort === 'deliver';
+
+function overtaken({ events, calls, hit }: Trace): Pattern | undefined {
+  const culprits = hit?.fault === 'late' ? writesFor(hit, events) : [];
+  const [write] = culprits;
+  if (hit === undefined || write === undefined) return undefined;
+  const isBetween = (call: CallEvent) => timeOf(call) > timeOf(hit) && timeOf(call) < timeOf(write);
+  const later = calls.find((call) => isBetween(call) && call.sort === 'call' && call.to === hit.to);
+  if (later === undefined || later.place === hit.place) return undefined;
+  const text = `It arrived after ${later.label}, and ${nameOfWrite(write)} still took effect`;
+  return { code: 'edge/overtaken', text, service: hit.to, culprits };
+}
+
+/** With two customers, the same write rightly comes twice. */
+function carriedOutTwice({ events, calls }: Trace): Pattern | undefined {
+  if (orderCountIn(events) > 1) return undefined;
+  for (const second of calls.filter(isHandled).toReversed()) {
+    const earlier = calls.filter((call) => call !== second && call.place === second.place);
+    const earlierWrites = earlier.flatMap((call) => writesFor(call, events));
+    for (const write of writesFor(second, events).filter(({ isStatement }) => isStatement)) {
+      const first = earlierWrites.find((each) => each !== write && nameOfWrite(each) === nameOfWrite(write));
+      if (first === undefined) continue;
+      const text = `${senderOf(write)} got ${second.label} more than once, and ${nameOfWrite(write)} took effect again`;
+      return { code: 'edge/carried-out-twice', text, service: senderOf(write), culprits: [first, write] };
+    }
+  }
+  return undefined;
+}
+
+function forgotten({ events, hit }: Trace): Pattern | undefined {
+  const isRestartAfterCall = hit?.fault === 'restart' && hit.sort !== 'deliver';
+  if (!isRestartAfterCall || hit.outcome !== 'ok' || writesFor(hit, events).length > 0) return undefined;
+  return {
+    code: 'edge/forgotten',
+    text: 'It had written nothing to a store by then',
+    service: hit.to,
+    culprits: [hit],
+  };
+}
+
+function neverRedelivered({ calls, hit, missing }: Trace): Pattern | undefined {
+  if (hit === undefined || missing.length === 0) return undefined;
+  const isEarlierDelivery = (call: CallEvent) =>
+    call.sort === 'deliver' && call.from === hit.from && timeOf(call) <= timeOf(hit);
+  const delivery = calls.findLast(isEarlierDelivery);
+  const cameAgain = calls.some((call) => call.place === delivery?.place && timeOf(call) > timeOf(hit));
+  if (delivery === undefined || cameAgain) return undefined;
+  const service = delivery.place?.split(/[> ]/)[1] ?? delivery.from;
+  const hasWrittenNothing = !missing.every((name) => !name.startsWith(`${service}'s`) || name.includes('"publish '));
+  if (!hasWrittenNothing) return undefined;
+  const code = hit.fault === 'restart' ? 'edge/lost-by-broker' : 'edge/never-redelivered';
+  return { code, text: `"${delivery.label}" never came again`, service, culprits: [delivery] };
+}
+
+function neverPublished({ hit, writes, missing }: Trace): Pattern | undefined {
+  const service = hit && senderOf(hit);
+  const lacksPublication = missing.some((name) => name.startsWith(`${service}'s "publish `));
+  const write = writes.findLast((each) => senderOf(each) === service);
+  if (service === undefined || !lacksPublication || write === undefined) return undefined;
+  return { code: 'edge/never-published', text: `${nameOfWrite(write)} took effect`, service, culprits: [write] };
+}
+
+/** Two like writes, and a read of the same data by the second writer that came before the first write. */
+function raced({ events, calls, hit, writes }: Trace): Pattern | undefined {
+  const hasSecondParty = events.some((event) => event.type === 'note' && event.party === CLIENT && event.isInjection);
+  if (hit !== undefined || !hasSecondParty) return undefined;
+  for (const second of writes.toReversed()) {
+    const first = writes.find((each) => timeOf(each) < timeOf(second) && nameOfWrite(each) === nameOfWrite(second));
+    if (first === undefined) continue;
+    const isStaleRead = (call: CallEvent) =>
+      call.access?.kind === 'read' &&
+      call.from === second.from &&
+      timeOf(call) < timeOf(first) &&
+      call.access.tables.some((table) => second.access?.tables.includes(table));
+    const read = calls.findLast(isStaleRead);
+    const wasUnderWay = sentAt(second) < timeOf(first);
+    if (read === undefined || !wasUnderWay) continue;
+    const text = `${second.from} had read by "${read.label}" before ${first.from} wrote by "${first.label}", and then wrote too`;
+    return { code: 'edge/race', text, culprits: [first, second] };
+  }
+  return undefined;
+}
+
+function halfDone({ hit, writes, missing }: Trace): Pattern | undefined {
+  if (hit === undefined || missing.length === 0 || writes.length === 0) return undefined;
+  const text = `${listOf([...new Set(writes.map(nameOfWrite))])} took effect`;
+  return { code: 'edge/half-done', text, culprits: writes.slice(-1) };
+}
+
+/** It names the writes that came more often than without faults. */
+function unknownPattern({ writes }: Trace, usualWrites: readonly string[]): Pattern {
+  const timesIn = (names: readonly string[], name: string) => names.filter((each) => each === name).length;
+  const made = writes.map(nameOfWrite);
+  const surplus = [...new Set(made)].filter((name) => timesIn(made, name) > timesIn(usualWrites, name));
+  const counted = surplus.map((name) => (timesIn(made, name) > 1 ? `${name} (${timesIn(made, name)} times)` : name));
+  const culprits = writes.filter((write) => surplus.includes(nameOfWrite(write))).slice(-2);
+  return { code: 'edge/seen', text: surplus.length === 0 ? '' : `${listOf(counted)} took effect`, culprits };
+}

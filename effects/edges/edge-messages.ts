@@ -1,0 +1,85 @@
+/**
+ * Makes a message of what one service sends to another, or exchanges with a broker. Its *sort* chooses its faults, whatever its
+ * protocol. What a service sends again and again before the first request is its routine, and gets none.
+ */
+import type { MessageFault } from '../../harness/search/faults.ts';
+import { WAITS } from '../clock/time.ts';
+import { shapeOfKey } from '../database/commands.ts';
+import type { CallEvent, MessageSort } from '../history/events.ts';
+import { onEdge } from '../history/points.ts';
+import type { Transport } from '../messages/message.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import type { Host } from './host.ts';
+
+export interface EdgeMessage {
+  /** For a delivery, the consumer. */
+  readonly caller: Instance;
+  readonly callee: string;
+  readonly mayRestartCallee: boolean;
+  readonly sort: MessageSort;
+  readonly label: string;
+  isGone(): boolean;
+  open(event: CallEvent): Transport;
+}
+
+const AT_CALLS = ['kill-after', 'reply-lost', 'deaf', 'late', 'down', 'request-lost', 'restart'] as const;
+
+/** A GET may write too. `search/edge-points.ts` takes its faults away if it is seen not to. */
+const FAULTS: Readonly<Record<MessageSort, readonly MessageFault[]>> = {
+  read: AT_CALLS,
+  call: AT_CALLS,
+  publish: ['kill-after', 'reply-lost', 'request-lost'],
+  deliver: ['kill-before', 'request-lost', 'restart'],
+  ack: ['request-lost'],
+};
+
+const API_VERSION = /^v\d+$/;
+
+/** A path or a routing key without its ids, which differ from run to run: `/debit/{account}/?`. */
+export const shapeOfName = (name: string, { withNames }: Host): string =>
+  withNames(name)
+    .replace(/[()]/g, '')
+    .replace(/[^/. ]+/g, (part) => (API_VERSION.test(part) ? part : shapeOfKey(part)));
+
+export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void> {
+  const { caller, callee, sort, label, isGone, open } = message;
+  const { polls, path } = host;
+  const place = placeOf(message);
+  if (polls.isLearningRoutine && sort === 'read') polls.learnRoutine(place);
+  else if (polls.isLearningRoutine) polls.noticeIdleWrite(place);
+
+  const isRecorded = host.isTrying || host.phase !== undefined || host.isRecordingStatements;
+  if (!isRecorded || host.signal.aborted) {
+    const transport = open(path.eventOf(message));
+    await transport.carryOut('now', 'prompt');
+    await transport.answer('true');
+    return;
+  }
+
+  const isRoutine = polls.isRoutine(place);
+  if (!isRoutine) polls.noticeCall(place);
+  const isPossible = (fault: MessageFault) =>
+    fault === 'restart' ? message.mayRestartCallee : caller.service.hasFaults;
+  const isRequest = sort === 'read' || sort === 'call';
+  await path.pass({
+    caller,
+    callee,
+    place,
+    label,
+    isGone,
+    isWrite: sort === 'call' || sort === 'publish',
+    isDelivery: sort === 'deliver',
+    mayBeHeld: !isRoutine && sort !== 'ack' && caller.service.hasFaults,
+    ...(isRequest && !isRoutine && caller.service.hasFaults && { waits: WAITS }),
+    admit: () => ({
+      faults: FAULTS[sort].filter(isPossible),
+      isSpared: isRoutine,
+      facts: { sort, outcome: 'ok', ...(isRoutine && { isRoutine }) },
+      open,
+    }),
+  });
+}
+
+function placeOf({ caller: { service }, callee, sort, label }: EdgeMessage): string {
+  return sort === 'deliver' ? onEdge(callee, service.name, label) : onEdge(service.name, callee, label);
+}

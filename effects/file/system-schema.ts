@@ -1,0 +1,145 @@
+/**
+ * Version 3 of the effects file, which describes a *system*: a set of named services. It has the fields of version 2, except for
+ * those that name a program or a store. docs/guides/services.md explains it.
+ */
+import * as z from 'zod';
+import { isObject } from '../../io/values.ts';
+import { action, database, invariant, step } from './flow-schema.ts';
+import { call, command, name, pointer, request, sql, text } from './parts.ts';
+import { webhook } from './provider-schema.ts';
+import { bookObject, effect, effectsFileSchema, listObject, server, service } from './schema.ts';
+
+export const INSTALLED_KINDS = ['postgres', 'mysql', 'redis', 'rabbitmq', 'nats'] as const;
+export type InstalledKind = (typeof INSTALLED_KINDS)[number];
+
+/** The fields of version 2 that have become services, each with what to write in its place. */
+export const REPLACED_FIELDS = {
+  run: 'a first service with "run" and without a port',
+  serve: 'a service with "run" and "port"',
+  mcp: 'a first service with "run" and "mcp": true',
+  worker: 'a service with "run" and without a port',
+  workers: '"replicas" of that service',
+  database: 'a service with "kind": "postgres" or "mysql"',
+  redis: 'a service with "kind": "redis"',
+  client: '"given" and "actions", which finality learn --serve drafts',
+} as const;
+
+const MAX_REPLICAS = 8;
+
+const ownService = z.strictObject({
+  ...server,
+  run: command.optional().describe('The command that starts the service.'),
+  port: server.port.describe(
+    'The port at which it listens, or `env:NAME` for the variable in which it gets one. It is not needed if the command has `{port}`. A service without a port is a worker.',
+  ),
+  cwd: text.optional().describe("The folder in which it runs. The default is the file's `cwd`."),
+  env: server.env.describe('Its environment variables, beside those of the whole file.'),
+  replicas: z.int().min(1).max(MAX_REPLICAS).optional().describe('How many instances of it run. Two are enough.'),
+  faults: z
+    .boolean()
+    .optional()
+    .describe('`false` is for a gateway: it is never killed, and its own calls get only the fault `restart`.'),
+  headers: server.headers.describe('Headers for every request that the harness sends to it.'),
+  fresh: z
+    .boolean()
+    .optional()
+    .describe('With `true`, every schedule starts all services anew, which finds the faults of a first request.'),
+  mcp: z
+    .boolean()
+    .optional()
+    .describe('`true` says that the first service is an MCP server: over stdio, or over HTTP if it has a port.'),
+  path: pointer.optional().describe('The path of an MCP server over HTTP. The default is `/mcp`.'),
+});
+
+const installedService = database.extend({
+  kind: z
+    .enum(INSTALLED_KINDS)
+    .describe('`postgres`, `mysql` (for which MariaDB is started), `redis`, `rabbitmq` or `nats`.'),
+  env: database.shape.env.describe('An environment variable in which all services get its URL.'),
+  port: z.int().min(1).max(65_535).optional().describe('The port at which the services call it, if not the usual one.'),
+  password: text.optional().describe('The password that the services give to Redis. The other kinds take any login.'),
+  has: z
+    .array(z.literal('restart'))
+    .optional()
+    .describe('With `[restart]`, a broker is also restarted while it has a message.'),
+});
+
+const at = name.optional().describe('The service that gets this request. The default is the first one with a port.');
+
+const mock = service.omit({ run: true }).extend({ webhook: webhook.extend({ at }).optional() });
+
+const term = z.strictObject({
+  ...request,
+  at,
+  run: command.optional().describe('A command, in place of `call`. What it prints is its response.'),
+  sql,
+  each: listObject.shape.each,
+  where: z
+    .record(pointer, z.unknown())
+    .optional()
+    .describe('Which items count, as in `{ "/state": "paid" }`. By default all do.'),
+  value: z
+    .union([pointer, z.number()])
+    .describe("A JSON pointer to an item's value, or the number that each item counts for."),
+  once: z
+    .boolean()
+    .optional()
+    .describe('With `true`, the term is read only for the first customer, as a total behind a login must be.'),
+});
+
+const sum = z.array(term).min(1).optional().describe('Terms whose sum must end as it began, in place of a query.');
+
+const systemFileSchema = effectsFileSchema
+  .omit({ run: true, serve: true, mcp: true, worker: true, workers: true, database: true, redis: true, client: true })
+  .extend({
+    version: z.literal(3).describe('The version of this format. Write 3.'),
+    services: z
+      .record(name, z.union([ownService, installedService, mock]))
+      .describe('Your own services (`run`), the servers that the harness starts (`kind`), and mocks, by their names.'),
+    effects: z
+      .record(name, effect.extend({ list: z.union([call, listObject.extend({ at })]).optional() }))
+      .default({})
+      .describe('The effects that the harness counts, by their names.'),
+    given: z
+      .array(step.extend({ at }))
+      .optional()
+      .describe('The steps that each customer takes first, without faults.'),
+    actions: z.record(name, action.extend({ at })).optional().describe('The requests under test, by their names.'),
+    books: z
+      .record(name, z.union([call, bookObject.extend({ at })]))
+      .optional()
+      .describe("Queries for the services' own record of each effect, by the effect's name."),
+    always: z
+      .record(name, invariant.extend({ at, sum }))
+      .optional()
+      .describe('Invariants, by their names. Each is a `sum`, or a query for what must not exist.'),
+  });
+
+export type SystemFile = z.infer<typeof systemFileSchema>;
+export type WrittenOwnService = z.infer<typeof ownService>;
+export type WrittenInstalledService = z.infer<typeof installedService>;
+export type WrittenMock = z.infer<typeof mock>;
+export type WrittenTerm = z.infer<typeof term>;
+
+export const isInstalled = (written: object): written is WrittenInstalledService => 'kind' in written;
+export const isOwn = (written: object): written is WrittenOwnService =>
+  !isInstalled(written) && ('run' in written || 'url' in written);
+
+/** A mistake is reported against the one sort of service that was meant, so this schema has the right one under each name. */
+export function systemSchemaFor(file: unknown): z.ZodType<SystemFile> {
+  const services = isObject(file) && isObject(file.services) ? Object.entries(file.services) : [];
+  const hasValidNames = services.every(([each]) => name.safeParse(each).success);
+  if (services.length === 0 || !hasValidNames) return systemFileSchema;
+  const sortOf = (written: object) => {
+    if (isInstalled(written)) return installedService;
+    return isOwn(written) || looksOwn(written) ? ownService : mock;
+  };
+  const shape = Object.fromEntries(services.map(([each, written]) => [each, sortOf(Object(written))]));
+  return systemFileSchema.extend({ services: z.strictObject(shape) });
+}
+
+/** It has a field that only the user's own services have, as one has for which `finality learn` knew no command. */
+export const looksOwn = (written: object): boolean =>
+  ['cwd', 'replicas', 'faults', 'ready'].some((field) => field in written) || isObject(Object(written).env);
+
+export const systemJsonSchema = (): object => z.toJSONSchema(systemFileSchema, { io: 'input' });

@@ -1,0 +1,57 @@
+/** What a history shows of the edges of a system: which service made a call, and what it did while it handled a message. */
+import type { Spec } from '../file/spec.ts';
+import { isBroker } from '../file/spec.ts';
+import { type CallEvent, callsIn, type Event, isOwnCall, PROGRAM } from './events.ts';
+import type { Lane } from './lanes.ts';
+import { edgeAt } from './points.ts';
+import { hasFoundNothing, hasWritten } from './statements.ts';
+import { sentAt, timeOf } from './time.ts';
+
+/** Its work passes from one instance to another. A trace then has a lane for each instance, and not for each request. */
+export const hasSeveralServices = ({ isSystem, ownServices, installed }: Spec): boolean =>
+  isSystem &&
+  (installed.some(isBroker) ||
+    ownServices.filter(({ kind }) => kind !== 'worker').length > 1 ||
+    ownServices[0].replicas > 1);
+
+export function lanesByInstance(events: readonly Event[]): ReadonlyMap<CallEvent, Lane> {
+  const byName = new Map<string, Lane>();
+  const lanes = new Map<CallEvent, Lane>();
+  for (const call of callsIn(events)) {
+    const name = isOwnCall(call) ? call.from : (call.receiver ?? PROGRAM);
+    const lane = byName.get(name) ?? { name, calls: [] };
+    byName.set(name, lane);
+    if (isOwnCall(call)) lane.calls.push(call);
+    lanes.set(call, lane);
+  }
+  return lanes;
+}
+
+/** The service whose instance has sent it. */
+export const senderOf = ({ place = '', from }: CallEvent): string => edgeAt(place)?.split('>')[0] ?? from;
+
+/** A statement that has changed something, as far as its response tells, or a publication that has reached its broker. */
+export function isLastingWrite(call: CallEvent, events: readonly Event[]): boolean {
+  if (call.sort === 'publish') return call.fault !== 'request-lost';
+  return hasWritten(call, events) && !hasFoundNothing(call);
+}
+
+/** The same in every run: `wallet's "SET ?" at wallet-db`. */
+export const nameOfWrite = (call: CallEvent): string => `${senderOf(call)}'s "${call.label}" at ${call.to}`;
+
+/**
+ * The lasting writes of the instance that has got this call or delivery. They are those up to its response, or else up to the next
+ * message of its kind.
+ */
+export function writesFor(message: CallEvent, events: readonly Event[]): readonly CallEvent[] {
+  const calls = callsIn(events);
+  const handler = message.sort === 'deliver' ? message.from : message.receiver;
+  const arrival = events.find((event) => event.type === 'late' && event.call === message) ?? message;
+  const next = calls.find((call) => call.place === message.place && timeOf(call) > timeOf(arrival));
+  const respondedAt = message.sort === 'deliver' ? undefined : message.doneAt;
+  const endsAt = respondedAt ?? (next === undefined ? Infinity : timeOf(next));
+  return calls.filter(
+    (call) =>
+      call.from === handler && sentAt(call) > timeOf(arrival) && sentAt(call) < endsAt && isLastingWrite(call, events),
+  );
+}

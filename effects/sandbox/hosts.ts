@@ -1,0 +1,91 @@
+/**
+ * Gives each instance of a system a host of its own: a network namespace, a host name, and one link to the *hub*, which is the
+ * namespace of the site. The name of every service resolves to an address of the hub, where the harness listens. So services may have
+ * the same port, and the two addresses of a connection say who calls whom.
+ *
+ * All addresses are in 127.0.0.0/8, and the hub has no link to the machine's network.
+ */
+import { execFile } from 'node:child_process';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { type ContainedNetwork, networkBeside, toolsEnvironment, writeNames } from './network.ts';
+
+/** An instance that needs a host. */
+export interface Tenant {
+  readonly instance: string;
+  readonly hostname: string;
+  /** The name of its service, if it is the only instance of that. It may then listen under that name. */
+  readonly alias: string | undefined;
+}
+
+export interface HostsSetting {
+  readonly hub: ContainedNetwork;
+  readonly folder: string;
+  readonly tenants: readonly Tenant[];
+  /** The services that can be called by their names. */
+  readonly callees: readonly string[];
+  /** The host names of mocks, which resolve to each host's own loopback. */
+  readonly mockHosts: readonly string[];
+  /** Told of each name that an instance asks the name server for. */
+  lookedUp(name: string, instance: string): void;
+}
+
+export interface OwnHost {
+  readonly network: ContainedNetwork;
+  readonly address: string;
+}
+
+/** `index` is the place of the service among the `callees`. */
+export const addressOfCallee = (index: number): string => `127.0.1.${index + 1}`;
+
+/** The loopback gives up the rest of 127.0.0.0/8, and the kernel is told to let those addresses cross a link. */
+const narrowLoopback = (prefixLength: number): string => `
+ip addr del 127.0.0.1/8 dev lo
+ip addr add 127.0.0.1/${prefixLength} dev lo
+echo 1 > /proc/sys/net/ipv4/conf/all/route_localnet`;
+
+const subnetOf = (index: number): string => `127.1.${index + 1}`;
+
+const hostSideOf = ({ hostname }: Tenant, index: number, hubPid: number): string => `${narrowLoopback(24)}
+printf %s ${hostname} > /proc/sys/kernel/hostname 2> /dev/null || hostname ${hostname}
+ip link add eth0 type veth peer name link${index} netns ${hubPid}
+ip addr add ${subnetOf(index)}.2/24 dev eth0 scope global
+ip link set eth0 up
+ip route add 127.0.1.0/24 via ${subnetOf(index)}.1`;
+
+const hubSideOf = (index: number): string => `
+ip addr add ${subnetOf(index)}.1/24 dev link${index} scope global
+ip link set link${index} up`;
+
+/** By the names of the instances. It rejects with what the system's tools have said, if this machine cannot do it. */
+export async function openHosts(setting: HostsSetting): Promise<ReadonlyMap<string, OwnHost>> {
+  const { hub, folder, tenants, callees, mockHosts } = setting;
+  const opening = tenants.map((tenant, index) => openHost(tenant, index, setting));
+  try {
+    const hosts = new Map(await Promise.all(opening));
+    const script = [narrowLoopback(16), ...tenants.map((_, index) => hubSideOf(index))].join('');
+    const [program = '', ...words] = hub.prefix;
+    await promisify(execFile)(program, [...words, '/bin/sh', '-ec', script], { env: toolsEnvironment() });
+    writeNames(folder, mockHosts, linesOfCallees(callees));
+    return hosts;
+  } catch (error) {
+    await Promise.allSettled(opening.map(async (each) => (await each)[1].network.close()));
+    throw error;
+  }
+}
+
+const linesOfCallees = (callees: readonly string[], except?: string): readonly string[] =>
+  callees.flatMap((name, index) => (name === except ? [] : `${addressOfCallee(index)} ${name}`));
+
+async function openHost(tenant: Tenant, index: number, setting: HostsSetting): Promise<readonly [string, OwnHost]> {
+  const { hub, callees, mockHosts } = setting;
+  const { instance, hostname, alias } = tenant;
+  const address = `${subnetOf(index)}.2`;
+  const folder = join(setting.folder, `host-${hostname}`);
+  mkdirSync(folder);
+  writeNames(folder, mockHosts, [`${address} ${hostname} ${alias ?? ''}`, ...linesOfCallees(callees, alias)]);
+  const lookedUp = (name: string) => name === hostname || setting.lookedUp(name, instance);
+  const network = await networkBeside(hub, { folder, address, lookedUp, setup: hostSideOf(tenant, index, hub.pid) });
+  return [instance, { network, address }];
+}
