@@ -19,6 +19,7 @@ import type { EffectsPlan } from './plan.ts';
 import { EffectsPlayer } from './player.ts';
 import { prunedSingles } from './pruning.ts';
 import { BY_FLAG, FOR_POWER_LOSS } from './real-time.ts';
+import { withRenumbering } from './renumbering.ts';
 import { type EffectsResult, resultOf } from './result.ts';
 import { caseIdOf, excused, type Run, runSchema } from './run.ts';
 import { hasFaultsForSqlite } from './sqlite.ts';
@@ -158,7 +159,7 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
   const progress = new Progress(options, jobs);
   /** Whoever ends the search may not wait long for its report, so neither a run nor the clearing up may hold that back. */
   const ended = new Promise<undefined>((resolve) => signal?.addEventListener('abort', () => resolve(undefined)));
-  const play: typeof player.play = (...run) => Promise.race([player.play(...run), ended]);
+  const play = withRenumbering(plan.only ?? [], (...run) => Promise.race([player.play(...run), ended]));
   const overdue = ended.then(() => sleep(CLEARING_MS, undefined, { ref: false }));
   const unlessOverdue = <T>(work: Promise<T>) => (progress.hasFailure ? Promise.race([work, overdue]) : work);
   try {
