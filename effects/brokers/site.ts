@@ -9,10 +9,11 @@ import { delimiter, dirname, join } from 'node:path';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { Process } from '../../io/launch/process.ts';
 import { shellWord } from '../../io/launch/shell.ts';
-import { START_MS } from '../database/premises.ts';
 import { announceTag, removeFolder } from '../sandbox/janitor.ts';
 import type { BrokerSetting } from './broker.ts';
 
+/** On a very busy machine, RabbitMQ has needed a minute and a half. */
+const START_MS = 300_000;
 /** So many lines of a server's output are shown if it does not start. */
 const SHOWN_LINES = 8;
 

@@ -15,9 +15,10 @@ export async function ordersChannel(fixture: Fixture): Promise<Channel> {
   return channel;
 }
 
-export async function waitingCount(fixture: Fixture, queue = 'orders'): Promise<number> {
+/** Empties the queue. A purge waits for the messages that are on their way into it, which a mere count does not. */
+export async function purgedCount(fixture: Fixture, queue = 'orders'): Promise<number> {
   const channel = await ordersChannel(fixture);
-  return (await channel.checkQueue(queue)).messageCount;
+  return (await channel.purgeQueue(queue)).messageCount;
 }
 
 /** Starts a consumer, and returns the list of its messages, which grows. */

@@ -5,7 +5,7 @@ import { Followers } from '../../../effects/clock/followers.ts';
 import { SharedClock } from '../../../effects/clock/shared-clock.ts';
 import { DAY, MINUTE } from '../../../effects/file/lengths.ts';
 import { Process } from '../../../io/launch/process.ts';
-import { ordersChannel, waitingCount } from './amqp-client.ts';
+import { ordersChannel, purgedCount } from './amqp-client.ts';
 import { brokerFixture, lose, loseReply, temporaryFolder, until } from './fixture.ts';
 
 const clock = new SharedClock(temporaryFolder());
@@ -43,9 +43,9 @@ test('a message expires after a jump, and the broker is a store that follows the
   channel.sendToQueue('waiting', BODY);
   await channel.checkQueue('waiting');
   await pass(5 * MINUTE);
-  expect(await waitingCount(fixture)).toBe(0);
+  expect(await purgedCount(fixture)).toBe(0);
   await pass(6 * MINUTE);
-  expect(await waitingCount(fixture)).toBe(1);
+  expect(await purgedCount(fixture)).toBe(1);
   expect([followers.whyNot, followers.timers]).toEqual([undefined, []]);
 });
 
@@ -72,7 +72,7 @@ test.each([
 ])('a commit is a publication that %s', async (_, deal, count) => {
   void fixture.atNext('commit', deal);
   expect((await started('python3 clients.py commit').exited).code).toBe(1);
-  expect([await waitingCount(fixture), fixture.seen]).toEqual([count, ['publish orders', 'commit orders']]);
+  expect([await purgedCount(fixture), fixture.seen]).toEqual([count, ['publish orders', 'commit orders']]);
 });
 
 test('what a program has published just before its death arrives', async () => {
@@ -84,9 +84,8 @@ test('what a program has published just before its death arrives', async () => {
 
 test('it starts again on a clock that is far ahead', async () => {
   await pass(60 * DAY);
-  const channel = await ordersChannel(fixture);
-  await channel.checkQueue('orders');
+  await ordersChannel(fixture);
   await fixture.broker.restart();
   await pass(MINUTE);
-  expect([await waitingCount(fixture), followers.whyNot]).toEqual([0, undefined]);
+  expect([await purgedCount(fixture), followers.whyNot]).toEqual([0, undefined]);
 });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'amqplib';
 import { expect, test } from 'vitest';
 import { procFile } from '../../../io/launch/tree.ts';
-import { connected, consumed, ordersChannel, waitingCount } from './amqp-client.ts';
+import { connected, consumed, ordersChannel, purgedCount } from './amqp-client.ts';
 import { brokerFixture, lose, loseReply, until } from './fixture.ts';
 
 const fixture = brokerFixture('rabbitmq', { isContained: true });
@@ -60,7 +60,7 @@ test('a lost publication takes those behind it along', async () => {
   channel.sendToQueue('orders', BODY);
   channel.sendToQueue('orders', BODY);
   await new Promise((resolve) => channel.on('close', resolve));
-  expect([await waitingCount(fixture), seen]).toEqual([0, ['publish orders']]);
+  expect([await purgedCount(fixture), seen]).toEqual([0, ['publish orders']]);
 });
 
 test('a publication whose confirm is lost has arrived', async () => {
@@ -69,7 +69,7 @@ test('a publication whose confirm is lost has arrived', async () => {
   void atNext('publish', loseReply);
   channel.sendToQueue('orders', BODY, { persistent: true });
   await expect(channel.waitForConfirms()).rejects.toThrow();
-  expect(await waitingCount(fixture)).toBe(1);
+  expect(await purgedCount(fixture)).toBe(1);
 });
 
 test.each([
@@ -86,7 +86,7 @@ test.each([
   });
   channel.sendToQueue('other', BODY);
   await held;
-  expect(await waitingCount(fixture)).toBe(count);
+  expect(await purgedCount(fixture)).toBe(count);
 });
 
 test.each(['deliver', 'ack'])('after a lost "%s", the broker delivers again', async (verb) => {
@@ -140,7 +140,7 @@ test.each([
 test('restore refuses if the system has started with a message', async () => {
   const channel = await ordersChannel(fixture);
   channel.sendToQueue('orders', BODY);
-  await channel.checkQueue('orders');
+  await until(async () => (await channel.checkQueue('orders')).messageCount === 1);
   await fixture.broker.keep();
   expect(await fixture.broker.restore()).toBe(false);
 });
@@ -168,7 +168,7 @@ test('a client that wants heartbeats gets them while its own are held', async ()
   });
   channel.sendToQueue('orders', BODY);
   await held;
-  expect((await channel.checkQueue('orders')).messageCount).toBe(1);
+  expect((await channel.purgeQueue('orders')).messageCount).toBe(1);
   await connection.close();
 });
 
@@ -186,7 +186,7 @@ test('a restart keeps only what is durable, and a connection waits for it', asyn
   const restarted = atNext('deliver', () => fixture.broker.restart());
   await consumed(channel, 'orders').catch(() => {});
   await closed;
-  expect([await waitingCount(fixture), await waitingCount(fixture, 'earlier')]).toEqual([1, 0]);
+  expect([await purgedCount(fixture), await purgedCount(fixture, 'earlier')]).toEqual([1, 0]);
   await restarted;
   expect(await fixture.broker.restore()).toBe(true);
 });
