@@ -8,6 +8,7 @@ import type { StatementResponse } from '../history/events.ts';
 import { textWithExactXids } from './branches.ts';
 import type { Passage } from './engine.ts';
 import { nextBytes, onMessages, Relay } from './relay.ts';
+import { digestOf } from './transactions.ts';
 
 const [QUIT, INIT_DB, QUERY, PREPARE, EXECUTE, LONG_DATA, CLOSE] = [0x01, 0x02, 0x03, 0x16, 0x17, 0x18, 0x19];
 /** MariaDB executes a batch by a command of its own. */
@@ -118,6 +119,7 @@ export function passMysql({ near, far, enter, user, guard, deal }: Passage): voi
   /** The latest answer had a result without a row. */
   let isEmpty = false;
   let isBlank = false;
+  let firstRow: string | undefined;
   let awaited: ((message: Buffer | undefined) => void) | undefined;
   const relay = new Relay(near, far);
   /** Resolves with the first packet of the answer, once one has come that `isLast`. */
@@ -151,7 +153,7 @@ export function passMysql({ near, far, enter, user, guard, deal }: Passage): voi
   const following = (mayHaveSeveral: boolean) => {
     let part: 'head' | 'columns' | 'rows' = 'head';
     let [wasFull, hasRow, columnsLeft] = [false, false, 0];
-    isEmpty = false;
+    [isEmpty, firstRow] = [false, undefined];
     return (message: Buffer): boolean => {
       /** A full packet and the next are pieces of one row. An end in the old form follows both the columns and the rows. */
       const [isFull, isOldEnd] = [message.length - 4 === MAX_BODY, message.length === 9];
@@ -167,6 +169,7 @@ export function passMysql({ near, far, enter, user, guard, deal }: Passage): voi
       if (part !== 'head' && type !== END) {
         isBlank = !hasRow && BLANK_ROWS.includes(message.toString('hex', 4, 8));
         hasRow ||= columnsLeft-- <= 0;
+        if (hasRow) firstRow ??= digestOf(message.subarray(4));
         isEmpty &&= !hasRow;
         return hasRow && !mayHaveSeveral;
       }
@@ -182,7 +185,13 @@ export function passMysql({ near, far, enter, user, guard, deal }: Passage): voi
     if (first === undefined) return { kind: 'other', text: 'the connection closed' };
     if (first[4] === ERROR) return { kind: 'error', text: `error ${first.readUInt16LE(5)}` };
     if (first[4] !== OK)
-      return { kind: 'value', text: 'rows', ...(isEmpty && { rowCount: 0 }), ...(isBlank && { isBlank }) };
+      return {
+        kind: 'value',
+        text: 'rows',
+        ...(isEmpty && { rowCount: 0 }),
+        ...(isBlank && { isBlank }),
+        ...(firstRow && { firstRow }),
+      };
     /** From 251 on, this byte is not the count but the beginning of a longer number, which is not read. */
     const rowCount = first[5] ?? 0;
     return rowCount < 251 ? { kind: 'ok', text: `OK ${rowCount}`, rowCount } : { kind: 'ok', text: 'OK' };

@@ -8,6 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { StatementResponse } from '../history/events.ts';
 import type { Passage } from './engine.ts';
 import { nextBytes, onMessages, Relay } from './relay.ts';
+import { digestOf } from './transactions.ts';
 
 const ASKS_FOR_TLS = 80877103;
 const ASKS_FOR_ENCRYPTION = [ASKS_FOR_TLS, 80877104];
@@ -101,6 +102,7 @@ interface Awaited {
   response: StatementResponse;
   /** Undefined until a row has come. */
   isBlank?: boolean;
+  firstRow?: string;
   done(response: StatementResponse): void;
 }
 
@@ -179,8 +181,13 @@ export function passPostgres(passage: Passage): void {
     if (type === 'Z') [block, isSkipping] = [message[5] === 0x49 ? 'none' : 'explicit', false];
     if (awaited === undefined) return;
     if (type === 'D') awaited.isBlank = awaited.isBlank === undefined && isBlank(message);
+    if (type === 'D') awaited.firstRow ??= digestOf(message);
     if (type === 'C')
-      awaited.response = { ...responseOfTag(textsIn(message)[0] ?? ''), ...(awaited.isBlank && { isBlank: true }) };
+      awaited.response = {
+        ...responseOfTag(textsIn(message)[0] ?? ''),
+        ...(awaited.isBlank && { isBlank: true }),
+        ...(awaited.firstRow && { firstRow: awaited.firstRow }),
+      };
     if (type === 'E') awaited.response = { kind: 'error', text: `error ${fieldIn(message, 'C')}` };
     if (!awaited.last.includes(type)) return;
     awaited.done(awaited.response);

@@ -11,6 +11,14 @@ import { kindOf, type Routines } from './statements.ts';
 /** Without autocommit, MySQL is always in a transaction, so only the text shows where one ends. */
 const ENDS_TRANSACTION = /^\s*((xa\s+)?(commit|rollback(?!.*\bto\b))|end)\b/i;
 
+/** The second part of a fingerprint. */
+const RESPONSES = /(?<=[0-9a-f]{16})=[0-9a-f]{16}/;
+
+export const hasResponses = (fingerprint: string): boolean => RESPONSES.test(fingerprint);
+export const withoutResponses = (fingerprint: string): string => fingerprint.replace(RESPONSES, '');
+
+export const digestOf = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex').slice(0, 16);
+
 interface Sent {
   readonly text: string;
   response?: StatementResponse;
@@ -35,17 +43,20 @@ export class Transaction {
     };
   }
 
-  /** Equal for two transactions that have the same statements, apart from their values, and may have changed rows by the same ones. */
+  /**
+   * Its first part is equal for two transactions that have the same statements, apart from their values, and may have changed rows by
+   * the same ones. If writes have returned rows, a second part stands for those.
+   */
   fingerprint(shapeOf: (text: string) => string, routines: Routines): string {
-    const shapes = this.statements.map(({ text, response }) => {
+    const [shapes, rows] = [new Set<string>(), new Set<string>()];
+    for (const { text, response } of this.statements) {
       const shape = shapeOf(text);
       const isWriteWithRows =
         response !== undefined && hasReturnedRows(response) && kindOf(shape, routines) === 'write';
-      return `${isWriteWithRows || (response !== undefined && reportsChangedRows(response))} ${shape}`;
-    });
-    return createHash('sha256')
-      .update([...new Set(shapes)].join('\n'))
-      .digest('hex')
-      .slice(0, 16);
+      shapes.add(`${isWriteWithRows || (response !== undefined && reportsChangedRows(response))} ${shape}`);
+      if (isWriteWithRows) rows.add(`${response.rowCount} ${response.firstRow}`);
+    }
+    const parts = rows.size === 0 ? [shapes] : [shapes, rows];
+    return parts.map((lines) => digestOf([...lines].join('\n'))).join('=');
   }
 }

@@ -9,7 +9,10 @@
  * Every transaction ends with the same COMMIT, so it is known by a *fingerprint*, which is a digest of its statements.
  * A poll whose statement another process sends as work has a fingerprint too: its sender and its place.
  */
+
+import { withoutResponses } from '../database/transactions.ts';
 import type { CallEvent } from '../history/events.ts';
+import { IdleResponses } from './idle-responses.ts';
 
 /** Counts how often each name has come. */
 class Repeats {
@@ -60,6 +63,7 @@ export class Polls {
   /** The places of the statements that have changed rows. */
   private readonly changing = new Set<string>();
   private readonly transactions = new Repeats();
+  private readonly responses: IdleResponses;
   /** By place and sender, how often the statement has come while no request was open. */
   private readonly senders = new Map<string, Map<string, number>>();
   /** When each write first came while the routine was learnt, and how much later it must come again to be a part of that. */
@@ -75,6 +79,7 @@ export class Polls {
   constructor(knownTransactions: readonly string[], routine: Set<string>, conditions: Conditions) {
     this.routine = routine;
     this.knownTransactions = knownTransactions;
+    this.responses = new IdleResponses(knownTransactions);
     this.conditions = conditions;
   }
 
@@ -91,7 +96,7 @@ export class Polls {
   /** The fingerprints of all polls that are known by now, for later runs. */
   get pollingTransactions(): readonly string[] {
     const repeated = this.transactions.repeated(this.leastRoundsOfWork);
-    return [...new Set([...this.knownTransactions, ...repeated, ...this.pollsBesideWork])];
+    return [...new Set([...this.knownTransactions, ...repeated, ...this.responses.usual, ...this.pollsBesideWork])];
   }
 
   private get pollsBesideWork(): readonly string[] {
@@ -121,15 +126,16 @@ export class Polls {
   }
 
   learnRoutine(placeOrFingerprint: string): void {
-    this.routine.add(placeOrFingerprint);
+    this.routine.add(withoutResponses(placeOrFingerprint));
   }
 
   /** A heartbeat goes on through the whole wait. The work on what the setup has left comes in one burst. */
   noticeIdleWrite(placeOrFingerprint: string): void {
     const now = this.conditions.now();
-    const firstAt = this.firstIdleWrites.get(placeOrFingerprint) ?? now;
-    this.firstIdleWrites.set(placeOrFingerprint, firstAt);
-    if (now - firstAt >= this.leastSpanMs) this.routine.add(placeOrFingerprint);
+    const name = withoutResponses(placeOrFingerprint);
+    const firstAt = this.firstIdleWrites.get(name) ?? now;
+    this.firstIdleWrites.set(name, firstAt);
+    if (now - firstAt >= this.leastSpanMs) this.routine.add(name);
   }
 
   /** Whether this service of a system sends anything while it is idle. */
@@ -138,7 +144,7 @@ export class Polls {
   }
 
   isRoutine(placeOrFingerprint: string): boolean {
-    return this.routine.has(placeOrFingerprint);
+    return this.routine.has(withoutResponses(placeOrFingerprint)) && !this.responses.isUnusual(placeOrFingerprint);
   }
 
   /** Told of each call that an idle program might repeat. */
@@ -156,7 +162,9 @@ export class Polls {
 
   /** Told of each commit, with the fingerprint of its transaction. */
   noticeCommit(fingerprint: string): void {
-    if (this.conditions.isIdle()) this.transactions.count(fingerprint);
+    if (!this.conditions.isIdle()) return;
+    this.transactions.count(withoutResponses(fingerprint));
+    this.responses.count(fingerprint);
   }
 
   /**
@@ -164,7 +172,7 @@ export class Polls {
    * numbers of other commits.
    */
   isKnownPoll(fingerprint: string): boolean {
-    return this.knownTransactions.includes(fingerprint);
+    return this.knownTransactions.includes(withoutResponses(fingerprint)) && !this.responses.isUnusual(fingerprint);
   }
 
   /** How often the call may come without being a poll. */

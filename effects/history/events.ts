@@ -97,6 +97,8 @@ export interface StatementResponse {
   readonly rowCount?: number;
   /** Its only value is null, 0 or false, as from a function that has found nothing to do. */
   readonly isBlank?: boolean;
+  /** A digest of the first row that it has returned. */
+  readonly firstRow?: string;
   /** The response that was lost was an error. */
   readonly wasError?: boolean;
 }

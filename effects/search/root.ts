@@ -5,6 +5,7 @@
 import { pooled } from '../../harness/search/pooled.ts';
 import { type Point, shapeOf } from '../../harness/search/tree.ts';
 import { pointerOf } from '../../model/input.ts';
+import { hasResponses } from '../database/transactions.ts';
 import { concurrentRequestsFor, needsPreparation } from '../drivers/concurrent-requests.ts';
 import { type Miss, missedIn } from '../file/lookups.ts';
 import type { Action, Spec } from '../file/spec.ts';
@@ -24,7 +25,11 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
   /** A poller is recognized only at the end of a run, when its commits have been numbered as points. So the runs are made again. */
   const polls = pollingTransactionsOf(firstRuns);
   const hasPoints = firstRuns.some(({ points }) => points.length > 0);
-  const runs = polls.length > 0 && hasPoints ? await playAll(polls) : firstRuns;
+  const secondRuns = polls.length > 0 && hasPoints ? await playAll(polls) : firstRuns;
+  /** Only a second process shows that the usual response to a poll differs from one to the next, and that changes the numbers again. */
+  const laterPolls = pollingTransactionsOf(secondRuns);
+  const hasNewResponse = laterPolls.some((each) => hasResponses(each) && !polls.includes(each));
+  const runs = hasNewResponse ? await playAll(laterPolls) : secondRuns;
   if (runs.length < actions.length) return undefined;
 
   const failed = runs.find((run) => !hasPassed(run));

@@ -39,8 +39,9 @@ describe('on PostgreSQL', () => {
   const QUEUE =
     'with new as (insert into seen values ($1) on conflict do nothing returning id) insert into jobs select id from new';
   const INSIDE_WITH = 'with taken as (delete from jobs returning id) select id from taken';
+  const AS_LIST = "with taken as (delete from jobs returning id) select coalesce(json_agg(id), '[]') as ids from taken";
 
-  test.each([INSIDE_WITH, 'select take() as id', 'delete from jobs returning id'])(
+  test.each([INSIDE_WITH, AS_LIST, 'select take() as id', 'delete from jobs returning id'])(
     'the commit after "%s" is no poll if that has taken a job',
     async (TAKE) => {
       const { result, text } = await search({ WRITE: QUEUE, TAKE }, 'kill-after');
@@ -48,10 +49,22 @@ describe('on PostgreSQL', () => {
     },
   );
 
-  test('a job that is taken and done in one transaction passes', async () => {
-    const { exitCode, text } = await search({ WRITE: QUEUE, TAKE: INSIDE_WITH, STYLE: 'right' }, 'kill-after');
+  test.each([INSIDE_WITH, AS_LIST])('a job that is taken by "%s" and done in one transaction passes', async (TAKE) => {
+    const { exitCode, text } = await search({ WRITE: QUEUE, TAKE, STYLE: 'right' }, 'kill-after');
     expect(exitCode, text).toBe(0);
   });
+
+  test.each(['id', 'clock_timestamp()'])(
+    'the commit of a heartbeat that returns %s is no fault point',
+    async (value) => {
+      const BEAT = `with beat as (insert into beats values ($1) returning id) select ${value} from beat`;
+      const { exitCode, result, text } = await search(
+        { WRITE: QUEUE, TAKE: AS_LIST, STYLE: 'right', BEAT },
+        'kill-after',
+      );
+      expect([exitCode, result.search?.levels[1]?.ran], text).toEqual([0, 2]);
+    },
+  );
 
   test.each(['insert into entry values ($1)', 'select enter($1)'])(
     'the race in the trigger of "%s" is forced',

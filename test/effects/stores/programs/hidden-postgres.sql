@@ -1,5 +1,6 @@
 create table seen (id text primary key);
 create table jobs (id text);
+create table beats (id text);
 create table entry (id text);
 create function take() returns text language sql as $$ delete from jobs returning id $$;
 create function enter(o text) returns void language sql as $$ insert into entry values (o) $$;
