@@ -37,6 +37,7 @@ export interface Broker {
   clear(): Promise<void>;
   /** Must be called after each jump of the virtual clock, before the program is woken. */
   noticeJump(): void;
+  /** The server's processes, without idle helpers. They change at a restart. */
   readonly pids: readonly number[];
   /** Leaves no process and no file. */
   close(): Promise<void>;

@@ -29,9 +29,9 @@ export class Site {
     this.network = network;
   }
 
-  /** Those that were started here. Their helpers work only when asked by them. */
+  /** That of the server, which is started last. Its helpers work only when it asks them. */
   get pids(): readonly number[] {
-    return this.processes.flatMap(({ child, exit }) => (exit === undefined ? (child.pid ?? []) : []));
+    return this.processes.slice(-1).flatMap(({ child, exit }) => (exit === undefined ? (child.pid ?? []) : []));
   }
 
   /** Returns the path of the file. */

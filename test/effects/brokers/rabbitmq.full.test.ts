@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { connect } from 'amqplib';
 import { expect, test } from 'vitest';
+import { processesOf } from '../../../io/launch/process.ts';
 import { procFile } from '../../../io/launch/tree.ts';
 import { connected, consumed, ordersChannel, purgedCount } from './amqp-client.ts';
 import { brokerFixture, lose, loseReply, until } from './fixture.ts';
@@ -192,10 +193,10 @@ test('a restart keeps only what is durable, and a connection waits for it', asyn
 });
 
 test('it has looked up no name, and leaves no process', async () => {
-  const childrenOf = (pid: number) => procFile(`${pid}/task/${pid}/children`).match(/\d+/g)?.map(Number) ?? [];
-  const pids = fixture.broker.pids.flatMap((pid) => [pid, ...childrenOf(pid)]);
+  const [, folder = ''] = /FINALITY_DATA_DIR=([^\0]+)/.exec(procFile(`${fixture.broker.pids[0]}/environ`)) ?? [];
+  const pids = processesOf(folder);
   const names = pids.map((pid) => procFile(`${pid}/comm`).trim());
-  expect(names).toEqual(['epmd', 'beam.smp', 'erl_child_setup']);
+  expect(names.toSorted()).toEqual(['beam.smp', 'epmd', 'erl_child_setup']);
   await fixture.broker.close();
   await until(() => pids.every((pid) => procFile(`${pid}/cmdline`) === ''));
   expect(fixture.lookups).toEqual([]);
