@@ -1,7 +1,7 @@
 /** Explains the violations of one run: gives each a cause and a fix, and makes the rows of the trace. It cannot change the verdict. */
 import type { Violation } from '../check/check.ts';
 import type { Spec } from '../file/spec.ts';
-import { hasSeveralServices, lanesByInstance } from '../history/edges.ts';
+import { hasSeveralServices, type LastingWrite, lanesByInstance } from '../history/edges.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, isOwnCall, PROGRAM } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import { deliveriesIn } from '../history/jobs.ts';
@@ -26,8 +26,8 @@ const MAX_ACCESSES = 8;
 export interface Circumstances {
   /** What the run without faults has shown about work outside requests. */
   readonly root: { readonly jobs: readonly string[]; readonly hasBackground: boolean } | undefined;
-  /** In a system, the names of the lasting writes that this action makes without faults. */
-  readonly usualWrites?: readonly string[] | undefined;
+  /** In a system, the lasting writes that this action makes without faults. */
+  readonly usualWrites?: readonly LastingWrite[] | undefined;
   /** What a server has printed, if that is worth showing. */
   readonly stderr: string | undefined;
   /** What a replay of this failure has read of the affected record at each step. */

@@ -2,15 +2,17 @@
  * Explains a failure of a system of several services. A cause has up to three parts: what each fault did, the pattern that followed it,
  * and how the lasting writes differ from those of the run without faults. A pattern is named only if the trace shows it.
  */
-import { isLastingWrite, nameOfWrite, senderOf, writesFor } from '../history/edges.ts';
+import { isLastingWrite, type LastingWrite, nameOfWrite, senderOf, writesFor } from '../history/edges.ts';
 import { type CallEvent, CLIENT, type Event, orderCountIn } from '../history/events.ts';
-import { sentAt, timeOf } from '../history/time.ts';
+import { timeOf } from '../history/time.ts';
 import type { EDGES } from './edge-causes.ts';
 import { type FailureContext, faultText } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { advise } from './reasons.ts';
 
 const MAX_WRITES = 3;
+/** The first screen of a report has so many calls and deliveries beside those of the cause. */
+const MAX_MESSAGES = 8;
 
 interface Pattern {
   readonly code: Exclude<keyof typeof EDGES, 'invariant/sum'>;
@@ -28,37 +30,45 @@ interface Trace {
   /** The last message that got a fault. */
   readonly hit: CallEvent | undefined;
   readonly writes: readonly CallEvent[];
-  /** The names of the writes that the run without faults has, and this one lacks. */
-  readonly missing: readonly string[];
+  /** The writes that the run without faults has, and this one lacks. */
+  readonly missing: readonly LastingWrite[];
 }
 
-/** `usualWrites` has the names of the lasting writes of this action without faults. */
-export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly string[]): Explanation {
+/** `usualWrites` are those of this action without faults. */
+export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly LastingWrite[]): Explanation {
   const { events, calls, finding } = failure;
   const writes = calls.filter((call) => isLastingWrite(call, events));
   const made = writes.map(nameOfWrite);
-  const missing = [...new Set(usualWrites)].filter((name) => !made.includes(name));
+  const missing = usualWrites.filter(({ name }) => !made.includes(name));
   const trace: Trace = { events, calls, hit: calls.findLast(({ fault }) => fault !== null), writes, missing };
   const pattern =
+    raced(trace) ??
     overtaken(trace) ??
     carriedOutTwice(trace) ??
     forgotten(trace) ??
     neverRedelivered(trace) ??
     neverPublished(trace) ??
-    raced(trace) ??
     halfDone(trace) ??
-    unknownPattern(trace, usualWrites);
+    unknownPattern(
+      trace,
+      usualWrites.map(({ name }) => name),
+    );
 
-  const tries = calls.filter(({ place }) => place === trace.hit?.place);
-  for (const call of [...pattern.culprits, ...tries, ...writes.slice(-2 * MAX_WRITES)]) failure.mentioned.add(call);
-  const lacks = missing.length === 0 ? '' : `Unlike without faults, ${listOf(missing)} never took effect`;
-  const terms = finding.reason.code === 'invariant/sum' ? `The terms: ${finding.cause}` : '';
-  const sentences = [faultsIn(events) || 'no fault was injected', pattern.text, lacks, terms];
+  const tries = calls.filter(({ place }) => place === trace.hit?.place).slice(0, 2);
+  const betweenServices = calls.filter(({ sort }) => sort === 'call' || sort === 'deliver').slice(0, MAX_MESSAGES);
+  for (const call of [...pattern.culprits, ...tries, ...betweenServices, ...writes.slice(-2 * MAX_WRITES)])
+    failure.mentioned.add(call);
+  const lacks =
+    missing.length === 0 ? '' : `Unlike without faults, ${listOf(missing.map(({ name }) => name))} never took effect`;
+  const terms = finding.reason.code === 'invariant/sum' ? `. Of the sum's terms, ${finding.cause}` : '';
+  const sentences = [faultsIn(events) || 'no fault was injected', pattern.text, lacks];
   const seen = sentences.filter((sentence) => sentence !== '').join('. ');
-  return { ...advise(pattern.code, { seen, service: pattern.service ?? '' }), culprits: pattern.culprits };
+  const advice = advise(pattern.code, { seen, service: pattern.service ?? '' });
+  return { ...advice, cause: `${seen}${terms}`, culprits: pattern.culprits };
 }
 
-function listOf(names: readonly string[]): string {
+function listOf(all: readonly string[]): string {
+  const names = [...new Set(all)];
   const shown =
     names.length > MAX_WRITES ? [...names.slice(0, MAX_WRITES), `${names.length - MAX_WRITES} more`] : names;
   return shown.length < 2 ? shown.join() : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
@@ -127,45 +137,45 @@ function neverRedelivered({ calls, hit, missing }: Trace): Pattern | undefined {
   const delivery = calls.findLast(isEarlierDelivery);
   const cameAgain = calls.some((call) => call.place === delivery?.place && timeOf(call) > timeOf(hit));
   if (delivery === undefined || cameAgain) return undefined;
-  const service = delivery.place?.split(/[> ]/)[1] ?? delivery.from;
-  const hasWrittenNothing = !missing.every((name) => !name.startsWith(`${service}'s`) || name.includes('"publish '));
-  if (!hasWrittenNothing) return undefined;
+  const service = senderOf(delivery);
+  if (!missing.some(({ sender, isPublication }) => sender === service && !isPublication)) return undefined;
   const code = hit.fault === 'restart' ? 'edge/lost-by-broker' : 'edge/never-redelivered';
   return { code, text: `"${delivery.label}" never came again`, service, culprits: [delivery] };
 }
 
 function neverPublished({ hit, writes, missing }: Trace): Pattern | undefined {
   const service = hit && senderOf(hit);
-  const lacksPublication = missing.some((name) => name.startsWith(`${service}'s "publish `));
+  const lacksPublication = missing.some(({ sender, isPublication }) => sender === service && isPublication);
   const write = writes.findLast((each) => senderOf(each) === service);
   if (service === undefined || !lacksPublication || write === undefined) return undefined;
   return { code: 'edge/never-published', text: `${nameOfWrite(write)} took effect`, service, culprits: [write] };
 }
 
-/** Two like writes, and a read of the same data by the second writer that came before the first write. */
+/** An instance has read from a store, a concurrent request has then written there, and the instance has made the same write. */
 function raced({ events, calls, hit, writes }: Trace): Pattern | undefined {
-  const hasSecondParty = events.some((event) => event.type === 'note' && event.party === CLIENT && event.isInjection);
-  if (hit !== undefined || !hasSecondParty) return undefined;
-  for (const second of writes.toReversed()) {
-    const first = writes.find((each) => timeOf(each) < timeOf(second) && nameOfWrite(each) === nameOfWrite(second));
-    if (first === undefined) continue;
-    const isStaleRead = (call: CallEvent) =>
+  const injection = events.find((event) => event.type === 'note' && event.party === CLIENT && event.isInjection);
+  if (hit !== undefined || injection === undefined) return undefined;
+  const writesSince = writes.filter((write) => write.isStatement && timeOf(write) > timeOf(injection));
+  for (const second of writesSince.toReversed()) {
+    const first = writesSince.find(
+      (each) => timeOf(each) < timeOf(second) && nameOfWrite(each) === nameOfWrite(second),
+    );
+    const isEarlierRead = (call: CallEvent) =>
       call.access?.kind === 'read' &&
       call.from === second.from &&
-      timeOf(call) < timeOf(first) &&
-      call.access.tables.some((table) => second.access?.tables.includes(table));
-    const read = calls.findLast(isStaleRead);
-    const wasUnderWay = sentAt(second) < timeOf(first);
-    if (read === undefined || !wasUnderWay) continue;
-    const text = `${second.from} had read by "${read.label}" before ${first.from} wrote by "${first.label}", and then wrote too`;
-    return { code: 'edge/race', text, culprits: [first, second] };
+      call.to === second.to &&
+      timeOf(call) < timeOf(injection);
+    const read = calls.findLast(isEarlierRead);
+    if (first === undefined || read === undefined) continue;
+    const text = `${second.from} had read "${read.label}" before ${first.from} sent "${first.label}" to ${first.to}, and then sent that too`;
+    return { code: 'edge/race', text, culprits: [read, first, second] };
   }
   return undefined;
 }
 
 function halfDone({ hit, writes, missing }: Trace): Pattern | undefined {
   if (hit === undefined || missing.length === 0 || writes.length === 0) return undefined;
-  const text = `${listOf([...new Set(writes.map(nameOfWrite))])} took effect`;
+  const text = `${listOf(writes.map(nameOfWrite))} took effect`;
   return { code: 'edge/half-done', text, culprits: writes.slice(-1) };
 }
 

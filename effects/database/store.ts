@@ -20,6 +20,8 @@ export interface InstalledServer {
   /** Whether a message waits for another one. */
   isBlocked(): Promise<boolean>;
   close(): Promise<void>;
+  /** Only of a server that runs in the site's network, and outlives the deployment. */
+  readonly pids?: readonly number[];
 }
 
 export abstract class Store implements InstalledServer {

@@ -7,10 +7,12 @@
  * 4. Late calls arrive, `recover` runs, and the books are read.
  */
 import { preciseTime } from '../../io/clock.ts';
+import { accountsOf } from '../check/accounts.ts';
 import { check, type Violation } from '../check/check.ts';
 import { actionsBefore, sequelsOf } from '../file/flows.ts';
 import type { Action, Effect } from '../file/spec.ts';
 import { hasWorker } from '../file/spec.ts';
+import { stateOf } from '../history/counts.ts';
 import { type CallEvent, callsIn } from '../history/events.ts';
 import { gapBefore } from '../history/gaps.ts';
 import type { Snapshot } from '../history/history.ts';
@@ -29,7 +31,7 @@ import { mayRepeat } from './concurrent-requests.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
 import type { Scope } from './fault-points.ts';
 import { Meeting } from './meeting.ts';
-import { isPossible } from './queries.ts';
+import { isPossible, POSSIBLE_LOGIN } from './queries.ts';
 import { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
 import { Session } from './session.ts';
@@ -54,7 +56,7 @@ export class ActionDriver implements Driver {
       read: (moment) => this.snapshot(moment),
       keep: (snapshot) => void this.snapshots.push(snapshot),
       isKeepingBack: () => this.clients.isBuyerAway,
-      logInAgain: () => this.clients.logInAgain(action),
+      logInAgain: () => this.clients.logInAgain(action, POSSIBLE_LOGIN),
     });
     this.records = new RecordReader(this.session);
     this.clients = new ClientPool(this.session, this.records);
@@ -208,12 +210,25 @@ export class ActionDriver implements Driver {
   private async sendSequel(): Promise<void> {
     const { context, clients } = this;
     const sequel = this.sequels.find(({ name }) => name === context.sequel);
-    if (sequel === undefined) return;
+    if (sequel === undefined || !(await this.isTestedActionDone())) return;
     if (context.supervisor.restarts > 0) await clients.logInAgain(sequel);
     if (!(await isPossible(clients.prepareFor(clients.first, sequel)))) return;
     await clients.takeAhead(clients.first, sequel, 'in time');
     await clients.letBuyersReturn();
     await this.awaitBackgroundWork();
+  }
+
+  /** An action that was only accepted may have been declined since. It is done if its effects are as it claims. */
+  private async isTestedActionDone(): Promise<boolean> {
+    const { context, tested } = this;
+    if (tested.outcomes.do === 'ok') return true;
+    const accounts = accountsOf(context.spec, context.history(await this.recordedWithReading()));
+    const claimed = accounts.filter(
+      ({ order, effect }) => order.name === tested.name && tested.effect.claims.has(effect.name),
+    );
+    return claimed.every(
+      ({ effect, changes }) => effect.optional || stateOf(changes) === tested.effect.claims.get(effect.name),
+    );
   }
 
   /** A refusal is truthful, so it breaks no rule. But the order may be stuck. */

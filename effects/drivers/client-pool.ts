@@ -132,10 +132,17 @@ export class ClientPool {
     return this.customers[1];
   }
 
-  /** A login may not have outlasted a pause or a restart. `next` is the action for which it is needed. */
-  async logInAgain(next: Action): Promise<void> {
-    for (const customer of this.customers)
-      await this.context.faults.within(null, () => isPossible(logInAgain(this.session, orderOf(customer, next))));
+  /**
+   * A login may not have outlasted a pause or a restart. `next` is the action for which it is needed, and `pattern` says which steps are
+   * logins. Returns whether some customer has logged in.
+   */
+  async logInAgain(next: Action, pattern?: RegExp): Promise<boolean> {
+    let hasLoggedIn = false;
+    for (const customer of this.customers) {
+      const logIn = () => isPossible(logInAgain(this.session, orderOf(customer, next), pattern));
+      hasLoggedIn = (await this.context.faults.within(null, logIn)) || hasLoggedIn;
+    }
+    return hasLoggedIn;
   }
 
   newAttempt(customer: Customer, action: Action): Attempt {

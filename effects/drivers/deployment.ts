@@ -216,7 +216,9 @@ export class Deployment {
     await Promise.all(this.programs.map((program) => program.kill().then(() => program.process.killTree())));
     /** A process may have left its parent's tree. It is found as one that is younger than our first, and in the site's network. */
     const firstPid = this.programs[0]?.process.child.pid;
-    if (firstPid !== undefined) killFound(() => pidsFrom(firstPid).filter(this.site.topology.has));
+    const isLeftOver = (pid: number) =>
+      this.site.topology.has(pid) && !this.stores.some(({ pids }) => pids?.includes(pid));
+    if (firstPid !== undefined) killFound(() => pidsFrom(firstPid).filter(isLeftOver));
     for (const edge of this.edges ?? []) edge.close();
     this.site.clear();
     removeFolder(this.dir);

@@ -7,23 +7,23 @@ import { CouldNotRun } from '../../io/could-not-run.ts';
 import { jsonIn, placeholdersIn, pointedAt, type Values } from '../../io/values.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import { placeOf } from '../file/lookups.ts';
-import { isLocal, type Route, routeOf, routeText } from '../file/spec.ts';
+import { isLocal, type Route, routeOf, routeText, type Step } from '../file/spec.ts';
 import { outcomeOfStatus } from '../history/events.ts';
 import type { RecordReading } from '../history/history.ts';
 import type { SightedValue, Sighting } from '../history/records.ts';
 import { type Answer, httpClient, type Receiver } from './client.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
 import { type Listed, listed } from './items.ts';
-import { answerText, meaningOf } from './response-meanings.ts';
+import { answerText, isLoggedOut, meaningOf } from './response-meanings.ts';
 import type { RunContext } from './run-context.ts';
 import type { Session } from './session.ts';
 
-/** The statuses with which a server turns away a client that is not logged in. */
-const LOGGED_OUT = [302, 303, 401, 403];
 /** The file does not mark its login, so that step is recognized by its path. */
 const LOGIN = /log.?in|sign.?in/i;
 /** Once the server has turned a query away, steps with these paths count as a login too. */
-const POSSIBLE_LOGIN = /log.?in|sign.?in|auth(ent|\b)|token|session/i;
+export const POSSIBLE_LOGIN = /log.?in|sign.?in|auth(ent|\b)|token|session/i;
+/** A kept value with such a name belongs to one login. */
+const OF_SESSION = /[cx]srf|authenticity|nonce|token/i;
 const REGISTRATION = /regist|sign.?up/i;
 
 /** A step of `given` has failed. */
@@ -142,25 +142,36 @@ export async function take(session: Session, order: ClientOrder): Promise<Answer
   return answer;
 }
 
-/** Takes the steps of `given` again that look like a login, since a login may expire while time passes. */
-export async function logInAgain(session: Session, order: ClientOrder, loginPattern = LOGIN): Promise<void> {
-  for (const step of session.context.spec.given) {
-    const text = step.routes.map(({ path, graphql = '' }) => `${path} ${graphql}`).join();
-    const isLogin = loginPattern.test(text) && !REGISTRATION.test(text) && step.at === undefined;
-    if (!isLogin) continue;
+/**
+ * Takes the steps of `given` again that look like a login, since a login may expire while time passes. So it does with the pages from
+ * which a token of the session is kept. Returns false if the file has no such login.
+ */
+export async function logInAgain(session: Session, order: ClientOrder, loginPattern = LOGIN): Promise<boolean> {
+  const steps = session.context.spec.given.filter(({ at }) => at === undefined);
+  const isLogin = ({ routes }: Step) => {
+    const text = routes.map(({ path, graphql = '' }) => `${path} ${graphql}`).join();
+    return loginPattern.test(text) && !REGISTRATION.test(text);
+  };
+  const readsToken = ({ routes }: Step) =>
+    routes.some(({ method, keep = {} }) => method === 'GET' && Object.keys(keep).some((name) => OF_SESSION.test(name)));
+  if (!steps.some(isLogin)) return false;
+  for (const step of steps.filter((each) => isLogin(each) || readsToken(each))) {
+    /** A page that comes just before some action may need what that action's predecessors keep. */
+    if (!session.requests.canSend({ ...order, effect: step })) continue;
     /** A step with `once` was taken by the staff, and not by this customer. */
     const staff = step.once ? order.customer?.staff : undefined;
     await take(session, { ...order, effect: step, ...(staff && { customer: staff }), keyName: `${step.name}-again` });
   }
+  return true;
 }
 
 /** Sends a query, and returns its response. A 404 means that the order has no items, but for an invariant it is an error. */
 export async function read(session: Session, order: ClientOrder): Promise<Pick<Answer, 'text' | 'json'>> {
   const list = session.requests.message(order, 'list').route;
   const first = await ask(session, order, 'list');
-  const isLoggedOut = session.context.scheduler.isVirtual && LOGGED_OUT.includes(first.status ?? 0);
-  if (isLoggedOut) await logInAgain(session, order, POSSIBLE_LOGIN);
-  const { status, text, json } = isLoggedOut ? await ask(session, order, 'list') : first;
+  const needsLogin = session.context.scheduler.isVirtual && isLoggedOut(first.status);
+  if (needsLogin) await logInAgain(session, order, POSSIBLE_LOGIN);
+  const { status, text, json } = needsLogin ? await ask(session, order, 'list') : first;
   const isInvariant = session.context.spec.always.some((each) => each === order.effect);
   if (status === 404 && !isInvariant) return { text: '', json: undefined };
   if (status === null || outcomeOfStatus(status) !== 'ok')

@@ -80,3 +80,8 @@ export function answerText({ status, text, location }: Reply): string {
   const destination = isRedirect(status) ? ` to ${excerpt(location ?? 'nowhere')}` : '';
   return `${status}${destination} ${excerpt(text.replace(/\s+/g, ' '))}`.trimEnd();
 }
+
+/** The statuses with which a server turns away a client that is not logged in. */
+const LOGGED_OUT = [302, 303, 401, 403, 419, 440];
+
+export const isLoggedOut = (status: number | null | undefined): boolean => LOGGED_OUT.includes(status ?? 0);

@@ -3,6 +3,7 @@ import type { FaultSchedule } from '../../harness/search/faults.ts';
 import type { Point } from '../../harness/search/tree.ts';
 import type { Grain } from '../file/lengths.ts';
 import type { Action, Spec } from '../file/spec.ts';
+import type { LastingWrite } from '../history/edges.ts';
 import type { Gaps } from '../history/gaps.ts';
 import type { JobTimes } from '../history/job-times.ts';
 import type { RawRequest } from '../provider/request.ts';
@@ -43,8 +44,8 @@ export interface RunOptions {
 
 /** What the run without faults, the root of the search, has learnt about the program. */
 export interface Baseline {
-  /** Only of a system: for each action, the names of its lasting writes. */
-  readonly lastingWrites?: Readonly<Record<string, readonly string[]>> | undefined;
+  /** Only of a system: for each action, its lasting writes. */
+  readonly lastingWrites?: Readonly<Record<string, readonly LastingWrite[]>> | undefined;
   readonly points: readonly Point[];
   /** The program called its services after it had responded. */
   readonly hasBackground: boolean;

@@ -26,6 +26,7 @@ import type { ClientOrder, Variation } from './client-order.ts';
 import { Deliveries } from './deliveries.ts';
 import type { Observer } from './readings.ts';
 import { RequestBuilder, requiredRoute } from './request-builder.ts';
+import { isLoggedOut } from './response-meanings.ts';
 import { ResponseReader } from './response-reader.ts';
 import type { RunContext } from './run-context.ts';
 import { pauseClient, settle } from './short-waits.ts';
@@ -35,8 +36,8 @@ const RETRY_MS = [0, 20, 100, 300, 800];
 
 /** The session knows how to tend the server, and whether it keeps back a payment or a webhook. */
 export interface SessionObserver extends Omit<Observer, 'tend'> {
-  /** A login may have expired during a long pause. */
-  logInAgain?(): Promise<void>;
+  /** A login may have expired during a long pause. False if there is none. */
+  logInAgain?(): Promise<boolean>;
 }
 
 export class Session {
@@ -161,12 +162,27 @@ export class Session {
     if (!this.needsTry(order, verb) || !wasDisturbed || hasStoredError(events)) return;
     for (const delayMs of isPatient ? retryDelaysOf(spec) : []) {
       await this.background.letTimePass(delayMs);
-      await this.driver.logInAgain?.();
-      await this.sendOnce(order, verb);
+      await this.sendAfterPause(order, verb);
       await this.deliveries.flush();
       if (!this.needsTry(order, verb)) return;
     }
     unanswered.add(order.effect.name);
+  }
+
+  /**
+   * A key may be known only within its session, so the client first keeps that. If it is refused, the pause may have ended the session.
+   * It then logs in, and sends the request once more. To be turned away as a stranger says nothing about the earlier tries.
+   */
+  private async sendAfterPause(order: ClientOrder, verb: WritingVerb): Promise<void> {
+    const before = order.outcomes[verb] ?? 'unknown';
+    const wasTurnedAway = () =>
+      isLoggedOut(callsIn(this.context.events).findLast(({ from }) => from === CLIENT)?.status);
+    const isRefused = (await this.sendOnce(order, verb)) === 'refused';
+    if ((isRefused || wasTurnedAway()) && (await this.driver.logInAgain?.()) === true) {
+      order.outcomes[verb] = before;
+      await this.sendOnce(order, verb);
+    }
+    if (wasTurnedAway() && order.outcomes[verb] === 'refused') order.outcomes[verb] = before;
   }
 
   /** Without faults, the server has just refused a request because of the form of its key. */
@@ -222,12 +238,13 @@ export class Session {
     variation?: Variation,
   ): CallEvent {
     const route = routeText({ ...message.route, path: pathOf(message) });
+    const namesOrder = this.context.spec.isSystem && route.includes(order.name);
     return {
       ...BLANK_CALL,
       from: CLIENT,
       to: PROGRAM,
       ...(this.context.spec.isSystem && { receiver: receiver.name }),
-      label: isFirst(verb) ? `${route} for ${order.name}` : route,
+      label: isFirst(verb) && !namesOrder ? `${route} for ${order.name}` : route,
       effect: order.effect.name,
       verb,
       subject: order.name,

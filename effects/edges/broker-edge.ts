@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net';
 import { preciseTime } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
+import { withDescendants } from '../../io/launch/tree.ts';
 import type { Broker, BrokerMessage } from '../brokers/broker.ts';
 import type { InstalledServer } from '../database/store.ts';
 import type { InstalledService } from '../file/spec.ts';
@@ -24,6 +25,10 @@ export class BrokerEdge implements InstalledServer {
   constructor(service: InstalledService, broker: Broker) {
     this.service = service;
     this.broker = broker;
+  }
+
+  get pids(): readonly number[] {
+    return this.broker.pids.flatMap(withDescendants);
   }
 
   open(host: Host): Promise<void> {

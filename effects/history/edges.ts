@@ -1,6 +1,6 @@
 /** What a history shows of the edges of a system: which service made a call, and what it did while it handled a message. */
-import type { Spec } from '../file/spec.ts';
-import { isBroker } from '../file/spec.ts';
+import * as z from 'zod';
+import { isBroker, type Spec } from '../file/spec.ts';
 import { type CallEvent, callsIn, type Event, isOwnCall, PROGRAM } from './events.ts';
 import type { Lane } from './lanes.ts';
 import { edgeAt } from './points.ts';
@@ -27,8 +27,11 @@ export function lanesByInstance(events: readonly Event[]): ReadonlyMap<CallEvent
   return lanes;
 }
 
-/** The service whose instance has sent it. */
-export const senderOf = ({ place = '', from }: CallEvent): string => edgeAt(place)?.split('>')[0] ?? from;
+/** The service whose instance has sent it, or has asked for the delivery. */
+export function senderOf({ place = '', from, sort }: CallEvent): string {
+  const [caller = from, callee = from] = edgeAt(place)?.split('>') ?? [];
+  return sort === 'deliver' ? callee : caller;
+}
 
 /** A statement that has changed something, as far as its response tells, or a publication that has reached its broker. */
 export function isLastingWrite(call: CallEvent, events: readonly Event[]): boolean {
@@ -38,6 +41,16 @@ export function isLastingWrite(call: CallEvent, events: readonly Event[]): boole
 
 /** The same in every run: `wallet's "SET ?" at wallet-db`. */
 export const nameOfWrite = (call: CallEvent): string => `${senderOf(call)}'s "${call.label}" at ${call.to}`;
+
+/** What the search keeps of such a write. */
+export const lastingWriteSchema = z.object({ name: z.string(), sender: z.string(), isPublication: z.boolean() });
+export type LastingWrite = z.infer<typeof lastingWriteSchema>;
+
+export const lastingWriteOf = (call: CallEvent): LastingWrite => ({
+  name: nameOfWrite(call),
+  sender: senderOf(call),
+  isPublication: call.sort === 'publish',
+});
 
 /**
  * The lasting writes of the instance that has got this call or delivery. They are those up to its response, or else up to the next

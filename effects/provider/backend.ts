@@ -1,6 +1,7 @@
 /** One service: its memory of keys, before the mock or an upstream. */
 
 import type { Socket } from 'node:net';
+import type { CouldNotRun } from '../../io/could-not-run.ts';
 import { fieldOf, filled, jsonIn, leavesOf, type Values } from '../../io/values.ts';
 import { keyLifetimeAt } from '../file/lifetimes.ts';
 import { isFirst, isRead, routeText, type Service } from '../file/spec.ts';
@@ -19,7 +20,7 @@ import {
   type Reply,
   type Request,
 } from './request.ts';
-import { forwarded, observed } from './upstream.ts';
+import { forwarded, observed, unclearResponse } from './upstream.ts';
 
 export type Answered = Carried & { readonly isReplay: boolean };
 
@@ -32,6 +33,10 @@ export class Backend {
   readonly mock: Mock;
   /** Of an upstream that the harness has started. */
   connect: (() => Promise<Socket>) | undefined;
+  /** The effects that have a book. That would show a second effect, so a clear response to another try of a request is enough. */
+  booked: readonly string[] = [];
+  /** By the payload of a request: the problem with its responses, or null once one of them was a success. */
+  private readonly doubts = new Map<string, CouldNotRun | null>();
   private readonly ledger: Ledger;
   private readonly signal: AbortSignal;
   private readonly stored = new Map<string, { readonly call: Call; readonly carried: Carried; readonly at: number }>();
@@ -44,6 +49,11 @@ export class Backend {
     this.signal = signal;
     this.dialect = service.preset === undefined ? PLAIN : PRESETS[service.preset].dialect;
     this.mock = new Mock(service, ledger, this.dialect);
+  }
+
+  /** No try of some request has shown whether it took effect at the upstream. */
+  get doubt(): CouldNotRun | undefined {
+    return [...this.doubts.values()].find((each) => each !== null);
   }
 
   keyOf({ request, route }: Call): string | null {
@@ -163,11 +173,20 @@ export class Backend {
     const target = upstream === undefined || call.id === undefined ? undefined : this.target(call);
     if (upstream !== undefined && twist !== 'refused' && (target === undefined || !this.declined.has(target))) {
       const reply = await this.forward(upstream, call.request.raw);
+      this.noteClarity(call, reply);
       return { reply, ...observed(call, reply, this.ledger, this.dialect, this.service) };
     }
     const carried = this.mock.carryOut(call, twist);
     if (twist === 'refused' && call.id === undefined && isFirst(call.route.verb)) this.declined.add(carried.thing);
     return carried;
+  }
+
+  private noteClarity(call: Call, reply: Reply): void {
+    const unclear = unclearResponse(call, reply, this.service);
+    if (unclear !== undefined && !this.booked.includes(call.effect.name)) throw unclear;
+    const payload = payloadOf(call);
+    if (reply.status < 300) this.doubts.set(payload, null);
+    else if (unclear !== undefined && !this.doubts.has(payload)) this.doubts.set(payload, unclear);
   }
 
   private async forward(upstream: string, request: RawRequest): Promise<Reply> {

@@ -145,9 +145,15 @@ export class Provider {
       this.host.flooded();
       return;
     }
+    backend.booked = this.host.spec.books.map(({ name }) => name);
     backend.connect = this.host.deployment.upstreams.get(service);
     const caller = this.host.deployment.callerOf(response.socket);
     this.track(this.answer({ backend, raw, response, caller }), () => response.destroy());
+  }
+
+  /** Why the effects at some upstream are not known. */
+  get doubt(): CouldNotRun | undefined {
+    return [...this.backends.values()].find(({ doubt }) => doubt)?.doubt;
   }
 
   /** During the work, each call that writes waits at the gate before it takes effect. */

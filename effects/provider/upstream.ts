@@ -63,14 +63,20 @@ function idIn({ route }: Call, { json, text = '' }: Reply): string | undefined {
 
 type Observed = Omit<Carried, 'reply'>;
 
+/** The problem with a response that does not say whether the request took effect; undefined for any other. */
+export function unclearResponse({ route }: Call, { status }: Reply, { run }: Service): CouldNotRun | undefined {
+  if (status < 500 || isRead(route.verb)) return undefined;
+  const ifOwn =
+    run === undefined ? '' : '. To test your own service under faults, describe it in version 3 of the file';
+  return new CouldNotRun(
+    'target',
+    `the upstream answered ${routeText(route)} with ${status}: its effect is unknown${ifOwn}`,
+  );
+}
+
 /** What an answer of the sandbox says has changed. An id that is known means that the sandbox has deduplicated. */
 export function observed(call: Call, reply: Reply, ledger: Ledger, dialect: Dialect, service: Service): Observed {
   const { verb, unchecked } = call.route;
-  if (reply.status >= 500 && !isRead(verb))
-    throw new CouldNotRun(
-      'target',
-      `the upstream answered ${routeText(call.route)} with ${reply.status}: its effect is unknown`,
-    );
   if (verb === 'list' || reply.status < 200 || reply.status > 299) return { changes: [] };
   const [id, shown, asked] = [idIn(call, reply), dialect.shown(call, reply), dialect.money(call)];
   const money = { amount: shown.amount ?? asked.amount, currency: shown.currency ?? asked.currency };

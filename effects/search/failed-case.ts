@@ -86,6 +86,8 @@ function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
     const { cause = '', fix = '' } = finding ?? {};
     if (isImplied(node) || knownGroups.has(groupOf(finding))) return [];
     knownGroups.add(groupOf(finding));
-    return [{ cause, fix, faults: scheduleText(node.schedule) }];
+    /** The terms of a sum are shown only for the first schedule. */
+    const seen = finding?.reason.code.startsWith('edge/') ? String(finding.reason.facts.seen) : cause;
+    return [{ cause: seen, fix, faults: scheduleText(node.schedule) }];
   });
 }

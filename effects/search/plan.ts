@@ -33,6 +33,8 @@ export const effectsPlanSchema = z.strictObject({
   subject: text,
   /** The ids of the cases that the file gives rise to. */
   cases: z.array(text).max(10_000),
+  /** The file is of a system, and names nothing by which a run could fail. So only the run without faults is made. */
+  lacksCheck: z.literal(true).optional(),
   /** Whether a server can hold and abort each of its resources. It is null for a script, and for an application with actions. */
   canPrepare: z.boolean().nullable(),
   /** What a pass says nothing about. A report lists it under "Not seen". */

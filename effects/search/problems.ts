@@ -18,7 +18,7 @@ export function problemOf(
   violations: readonly Violation[],
 ): CouldNotRun | undefined {
   const [violation] = violations;
-  const problem = context.watchdog.problem ?? doubtedSuccess(context, history, violations);
+  const problem = context.watchdog.problem ?? context.provider.doubt ?? doubtedSuccess(context, history, violations);
   if (problem !== undefined)
     return distrustedCertificate(context) ?? neverReady(context, problem) ?? withServerError(context, problem);
   if (violation !== undefined)

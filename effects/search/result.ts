@@ -25,6 +25,7 @@ import { isAtPort, isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOn
 import { notSeenIn } from './not-seen.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import type { Run } from './run.ts';
+import { edgesIn, whatToCheck } from './seen-edges.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -64,7 +65,9 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
   const whyUnclocked = nodes.find(({ run }) => run.unclocked !== undefined)?.run.unclocked;
   const unclocked =
     whyUnclocked === undefined ? undefined : notJudged(`it was run without "clock", since ${whyUnclocked}`);
-  const blocker = incomplete ?? misnamed ?? unclocked;
+  const root = nodes[0]?.run;
+  const unchecked = plan.lacksCheck === true && root !== undefined ? notJudged(whatToCheck(root)) : undefined;
+  const blocker = incomplete ?? unchecked ?? misnamed ?? unclocked;
 
   const ruleCases = ruleCasesOf(tree, { plan, nodes, missed, gaps, blocker });
   const rows = ruleCases.map(({ id, title, hint }) => ({ id, title, hint, clauses: [parseCaseId(id).rule] }));
@@ -242,6 +245,7 @@ function timeOf(nodes: readonly Node<Run>[]): SearchResult['time'] {
 
 function searchResultOf(plan: EffectsPlan, levels: readonly Level<Run>[]): SearchResult {
   const unreached = levels.flatMap(({ nodes }) => nodes.filter(isUnreached));
+  const root = levels[0]?.nodes[0]?.run;
   const time = timeOf(levels.flatMap(({ nodes }) => nodes));
   return {
     subject: plan.subject,
@@ -250,6 +254,7 @@ function searchResultOf(plan: EffectsPlan, levels: readonly Level<Run>[]): Searc
     isReplay: plan.only !== null,
     seed: plan.seed,
     ...(time && { time }),
+    ...(plan.lacksCheck && root && { edges: edgesIn(root) }),
     levels: levels.map(({ faults, possible, planned, nodes }) => ({
       faults,
       possible,

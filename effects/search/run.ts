@@ -13,6 +13,7 @@ import { FAULTS } from '../../properties/results/verdict.ts';
 import { rowSchema } from '../advice/rows.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
 import { lookedUpSchema } from '../file/lookups.ts';
+import { lastingWriteSchema } from '../history/edges.ts';
 import { gapsSchema } from '../history/gaps.ts';
 import { isAtTransaction } from '../history/points.ts';
 import { unseenSchema } from '../history/unseen.ts';
@@ -152,8 +153,8 @@ export const runSchema = playedSchema.extend({
   story: z.array(rowSchema),
   /** For each action, its changes at providers and its writes, in words. `nearest.ts` compares these between two runs. */
   deeds: z.record(z.string(), z.array(z.string())).default({}),
-  /** Only of a system: for each action, the names of its lasting writes. */
-  lastingWrites: z.record(z.string(), z.array(z.string())).optional(),
+  /** Only of a system: for each action, its lasting writes. */
+  lastingWrites: z.record(z.string(), z.array(lastingWriteSchema)).optional(),
   /** The writes that the idle program repeats, so that their number says nothing. */
   polled: z.array(z.string()).optional(),
   /** The fingerprints of the transactions that the idle program repeats. */

@@ -11,6 +11,7 @@ import {
   databasesOf,
   faultedPortsOf,
   formOf,
+  hasCheck,
   hasRedis,
   hasReplicas,
   hasWorker,
@@ -30,13 +31,14 @@ export function scopeOf(
   spec: Spec,
   isContained: boolean,
   cutsPower = false,
-): Pick<EffectsPlan, 'subject' | 'cases' | 'canPrepare' | 'limitations' | 'unseen' | 'effort'> {
+): Pick<EffectsPlan, 'subject' | 'cases' | 'canPrepare' | 'limitations' | 'unseen' | 'effort' | 'lacksCheck'> {
   const cases = RULES.flatMap((rule) => RULE[rule].cases(spec).map((name) => caseId(rule, name)));
   const effort = effortOf(spec);
   const lines = unseenOf(spec, isContained, cutsPower);
   return {
     subject: spec.isSystem && spec.ownServices.length > 1 ? 'system' : PROGRAM_KINDS[spec.kind].title,
     cases: [...new Set(cases)],
+    ...(!hasCheck(spec) && { lacksCheck: true }),
     canPrepare: canPrepare(spec),
     limitations: lines.map(unseenText),
     unseen: [...lines],

@@ -55,9 +55,10 @@ export const comesLast = ({ fault, at }: Injection): boolean => fault === 'rival
 
 /** What the tree search needs to know, both to run a plan and to merge its shards. */
 function treeOptionsOf(plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> {
-  const { only, ...rest } = plan;
+  const { only, lacksCheck, ...rest } = plan;
   return {
     ...rest,
+    ...(lacksCheck && { depth: 0 }),
     runSchema,
     doubt: HANGS,
     prunedSingles,

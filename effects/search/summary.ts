@@ -16,7 +16,7 @@ import { usualAnswersIn } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { horizonOf } from '../file/horizon.ts';
 import { hasWorker } from '../file/spec.ts';
-import { isLastingWrite, nameOfWrite } from '../history/edges.ts';
+import { isLastingWrite, lastingWriteOf, nameOfWrite } from '../history/edges.ts';
 import { type CallEvent, callsIn, changesIn } from '../history/events.ts';
 import { type History, hasSucceeded, inOrderOfBeginning } from '../history/history.ts';
 import { jobTimesIn } from '../history/job-times.ts';
@@ -24,7 +24,7 @@ import { deliveriesIn } from '../history/jobs.ts';
 import { BACKGROUND, kindOfCall, lanesOf } from '../history/lanes.ts';
 import { newsIn } from '../history/news.ts';
 import { edgeAt, exchangeAt, parsePoint, statementAt } from '../history/points.ts';
-import { endOfTransaction, hasWritten } from '../history/statements.ts';
+import { endOfTransaction, hasChangedRows, hasWritten } from '../history/statements.ts';
 import { isClockStep } from '../history/time.ts';
 import { inOrderOfReport, type Unseen, unseen } from '../history/unseen.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
@@ -215,7 +215,8 @@ function idleCallsOf(context: RunContext): string[] {
    * Of the worker's routine, only the statements that take a job or make an effect are named. Whether the others come depends on the
    * speed of the machine, and would make the report differ from run to run.
    */
-  const takingJobs = deliveriesIn(events).flatMap(({ taken }) => (taken?.isRoutine ? taken.label : []));
+  const takes = spec.isSystem ? callsIn(events).filter(hasChangedRows) : deliveriesIn(events).map(({ taken }) => taken);
+  const takingJobs = takes.flatMap((take) => (take?.isRoutine ? take.label : []));
   const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
   const makingEffects = writers.flatMap(({ isRoutine, label }) => (isRoutine ? label : []));
   return [...new Set([...pollsOfServer, ...takingJobs, ...makingEffects])];
@@ -331,7 +332,7 @@ function writesOf(
     ...writes.filter((call) => !isRepeated(call)).map(wrote),
   ];
   const name = action?.name ?? '';
-  const lasting = writes.filter((call) => !isRepeated(call)).map(nameOfWrite);
+  const lasting = writes.filter((call) => !isRepeated(call)).map(lastingWriteOf);
   return {
     deeds: { [name]: changes },
     polled: [...new Set(writes.filter(isRepeated).map(wrote))],

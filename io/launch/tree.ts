@@ -63,7 +63,7 @@ const threadsOf = (pid: number): readonly string[] => attempt(() => readdirSync(
 const hasBusyThread = (pid: number): boolean =>
   threadsOf(pid).some((thread) => /\) [RD] /.test(procFile(`${pid}/task/${thread}/stat`)));
 
-function withDescendants(pid: number): readonly number[] {
+export function withDescendants(pid: number): readonly number[] {
   const threads = threadsOf(pid);
   const children = threads.flatMap((thread) => procFile(`${pid}/task/${thread}/children`).match(/\d+/g) ?? []);
   return [pid, ...children.map(Number).flatMap(withDescendants)];

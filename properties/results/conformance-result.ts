@@ -125,6 +125,18 @@ export const searchResultSchema = z.object({
   subject: z.string().describe('What kind of program it is: "program", "service" or "MCP server", among others.'),
   isContained: z.boolean(),
   isPruned: z.boolean(),
+  edges: z
+    .array(
+      z.object({
+        action: z.string(),
+        from: z.string(),
+        to: z.string(),
+        messages: z.array(z.string()),
+        schedules: z.int().min(0),
+      }),
+    )
+    .optional()
+    .describe('Only of a system without a check: what its services have sent to each other without faults.'),
   isReplay: z.boolean().describe('Saved schedules were run in place of the search.'),
   seed: z.string(),
   time: z

@@ -127,8 +127,17 @@ function searchFacts({ target, profile }: ConformanceResult, search: SearchResul
     ],
     ...(time === undefined ? [] : [['Time', timeText(time)] as const]),
     ...faulty.map((level): Fact => ['Schedules', levelText(level, search)]),
+    ...(search.edges ?? []).map((edge): Fact => ['Edge', edgeText(edge), 'always']),
     ...(hasProfile ? [['Profile', CAN_PREPARE[profile]] as const] : []),
   ];
+}
+
+const MAX_MESSAGES = 4;
+
+function edgeText({ action, from, to, messages, schedules }: NonNullable<SearchResult['edges']>[number]): string {
+  const more = messages.length > MAX_MESSAGES ? `, and ${messages.length - MAX_MESSAGES} more` : '';
+  const shown = `${messages.slice(0, MAX_MESSAGES).join('; ')}${more}`;
+  return `${action}: ${from} > ${to}, ${counted(schedules, 'fault')}: ${shown}`;
 }
 
 function timeText({ mode, horizonMs, why }: NonNullable<SearchResult['time']>): string {
