@@ -32,6 +32,8 @@ interface Trace {
   readonly writes: readonly CallEvent[];
   /** The writes that the run without faults has, and this one lacks. */
   readonly missing: readonly LastingWrite[];
+  /** The writes that come more often than there. */
+  readonly surplus: readonly CallEvent[];
 }
 
 /** `usualWrites` are those of this action without faults. */
@@ -40,7 +42,11 @@ export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly La
   const writes = calls.filter((call) => isLastingWrite(call, events));
   const made = writes.map(nameOfWrite);
   const missing = usualWrites.filter(({ name }) => !made.includes(name));
-  const trace: Trace = { events, calls, hit: calls.findLast(({ fault }) => fault !== null), writes, missing };
+  const usual = usualWrites.map(({ name }) => name);
+  const isSurplus = (name: string) => usual.length > 0 && timesIn(made, name) > timesIn(usual, name);
+  const surplus = writes.filter((write) => isSurplus(nameOfWrite(write)));
+  const hit = calls.findLast(({ fault }) => fault !== null);
+  const trace: Trace = { events, calls, hit, writes, missing, surplus };
   const pattern =
     raced(trace) ??
     overtaken(trace) ??
@@ -49,10 +55,7 @@ export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly La
     neverRedelivered(trace) ??
     neverPublished(trace) ??
     halfDone(trace) ??
-    unknownPattern(
-      trace,
-      usualWrites.map(({ name }) => name),
-    );
+    unknownPattern(trace);
 
   const tries = calls.filter(({ place }) => place === trace.hit?.place).slice(0, 2);
   const betweenServices = calls.filter(({ sort }) => sort === 'call' || sort === 'deliver').slice(0, MAX_MESSAGES);
@@ -66,6 +69,8 @@ export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly La
   const advice = advise(pattern.code, { seen, service: pattern.service ?? '' });
   return { ...advice, cause: `${seen}${terms}`, culprits: pattern.culprits };
 }
+
+const timesIn = (names: readonly string[], name: string): number => names.filter((each) => each === name).length;
 
 function listOf(all: readonly string[]): string {
   const names = [...new Set(all)];
@@ -104,15 +109,15 @@ function overtaken({ events, calls, hit }: Trace): Pattern | undefined {
 }
 
 /** With two customers, the same write rightly comes twice. */
-function carriedOutTwice({ events, calls }: Trace): Pattern | undefined {
+function carriedOutTwice({ events, calls, surplus }: Trace): Pattern | undefined {
   if (orderCountIn(events) > 1) return undefined;
   for (const second of calls.filter(isHandled).toReversed()) {
     const earlier = calls.filter((call) => call !== second && call.place === second.place);
     const earlierWrites = earlier.flatMap((call) => writesFor(call, events));
-    for (const write of writesFor(second, events).filter(({ isStatement }) => isStatement)) {
+    for (const write of writesFor(second, events).filter((each) => each.isStatement && surplus.includes(each))) {
       const first = earlierWrites.find((each) => each !== write && nameOfWrite(each) === nameOfWrite(write));
       if (first === undefined) continue;
-      const text = `${senderOf(write)} got ${second.label} more than once, and ${nameOfWrite(write)} took effect again`;
+      const text = `${senderOf(write)} got "${second.label}" more than once, and ${nameOfWrite(write)} took effect again`;
       return { code: 'edge/carried-out-twice', text, service: senderOf(write), culprits: [first, write] };
     }
   }
@@ -180,11 +185,9 @@ function halfDone({ hit, writes, missing }: Trace): Pattern | undefined {
 }
 
 /** It names the writes that came more often than without faults. */
-function unknownPattern({ writes }: Trace, usualWrites: readonly string[]): Pattern {
-  const timesIn = (names: readonly string[], name: string) => names.filter((each) => each === name).length;
-  const made = writes.map(nameOfWrite);
-  const surplus = [...new Set(made)].filter((name) => timesIn(made, name) > timesIn(usualWrites, name));
-  const counted = surplus.map((name) => (timesIn(made, name) > 1 ? `${name} (${timesIn(made, name)} times)` : name));
-  const culprits = writes.filter((write) => surplus.includes(nameOfWrite(write))).slice(-2);
-  return { code: 'edge/seen', text: surplus.length === 0 ? '' : `${listOf(counted)} took effect`, culprits };
+function unknownPattern({ surplus }: Trace): Pattern {
+  const names = surplus.map(nameOfWrite);
+  const counted = names.map((name) => (timesIn(names, name) > 1 ? `${name} (${timesIn(names, name)} times)` : name));
+  const text = names.length === 0 ? '' : `${listOf(counted)} took effect`;
+  return { code: 'edge/seen', text, culprits: surplus.slice(-2) };
 }

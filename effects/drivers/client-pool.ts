@@ -7,7 +7,7 @@
  */
 import { preciseTime } from '../../io/clock.ts';
 import { actionsBefore, isReturnPage, undoesAction } from '../file/flows.ts';
-import { type Action, allowed, isFirst } from '../file/spec.ts';
+import { type Action, allowed, isFirst, isRefusedLater } from '../file/spec.ts';
 import { CLIENT, changesIn, type State } from '../history/events.ts';
 import { gapBefore } from '../history/gaps.ts';
 import type { Operation, Order } from '../history/history.ts';
@@ -44,6 +44,8 @@ export interface Attempt extends ClientOrder {
  * - `pending`: the client does not wait for its job.
  */
 type Timing = 'in time' | 'late' | 'unpaid' | 'pending';
+
+const AS_REFUSED = { outcome: 'refused', isPending: false } as const;
 
 export class ClientPool {
   readonly first: Customer;
@@ -95,6 +97,7 @@ export class ClientPool {
         hasLateWebhooks: attempt.hasLateWebhooks === true,
         isUnpaid: attempt.isUnpaid === true,
         isHinted: this.session.isHinted(attempt, 'do'),
+        ...(attempt.isPending && isRefusedLater(attempt.effect, this.context.spec) && AS_REFUSED),
       }));
   }
 

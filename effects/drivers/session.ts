@@ -5,7 +5,15 @@
  */
 import { preciseTime } from '../../io/clock.ts';
 import { retryDelaysOf } from '../file/horizon.ts';
-import { hasWorker, isFirst, type Route, routeText, type ServerSpec, type WritingVerb } from '../file/spec.ts';
+import {
+  hasWorker,
+  isFirst,
+  isRefusedLater,
+  type Route,
+  routeText,
+  type ServerSpec,
+  type WritingVerb,
+} from '../file/spec.ts';
 import {
   BLANK_CALL,
   type CallEvent,
@@ -200,7 +208,7 @@ export class Session {
     const { context } = this;
     if (order.isSentAhead === true) return;
     await this.background.awaitPromises();
-    if (order.isLeft === true) return;
+    if (order.isLeft === true || isRefusedLater(order.effect, context.spec)) return;
     /** With actions, a concurrent request is a fault too, although no event is marked with it. */
     const mayHaveMetRequest = order.customer !== undefined && context.faults.injectedCount > 0;
     const wasUndisturbed = !mayHaveMetRequest && !context.events.some(isFault);

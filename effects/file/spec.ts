@@ -176,6 +176,10 @@ export function serverAt(name: string | undefined, spec: Spec): ServerSpec {
   return service === spec.ownServices[0] ? (spec.server ?? {}) : { headers: service.headers };
 }
 
+/** A saga may accept a request that it must refuse, and compensate later. Its `pending` response then promises that nothing will stay. */
+export const isRefusedLater = ({ name }: Effect, { isSystem, actions }: Spec): boolean =>
+  isSystem && actions.some((action) => action.name === name && action.atMost === 0);
+
 /** The file names something by which a run could fail. */
 export const hasCheck = ({ effects, books, always, actions }: Spec): boolean =>
   effects.length + books.length + always.length > 0 || actions.some(({ atMost }) => atMost !== undefined);
