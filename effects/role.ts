@@ -7,6 +7,7 @@ import { effectsJsonSchema } from './file/schema.ts';
 import { flowPartsOf } from './file/spec.ts';
 import { systemJsonSchema } from './file/system-schema.ts';
 import { withClientPlayed } from './learn/client.ts';
+import { isComposeFile, learnCompose } from './learn/compose.ts';
 import { learnScript } from './learn/script.ts';
 import { learnServer } from './learn/server.ts';
 import { recordingIn } from './learn/source.ts';
@@ -36,6 +37,8 @@ export const EFFECTS = {
   whyNotContained,
   search: searchEffects,
   merged: mergedEffects,
+  isComposeFile,
+  learnCompose,
   learnScript,
   learnServer,
   recordingIn,

@@ -1,5 +1,7 @@
-/** `finality learn`: watches a program or reads a recording of it, and prints a draft of its effects file. */
+/** `finality learn`: watches a program or reads a recording or a Compose file, and prints a draft of its effects file. */
 
+import { realpathSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { Command } from 'commander';
 import { LIMITS, type Parsed, parsed } from '../../model/input.ts';
 import { EXIT } from '../../runs/exit.ts';
@@ -30,7 +32,7 @@ export function learnCommand(): Command {
     .usage('[options] -- <command...>  |  <file> [options]')
     .argument(
       '<command...>',
-      "a program that calls services and exits, or the server's client; or a HAR or OpenAPI file",
+      "a program that calls services and exits, or the server's client; or a HAR, OpenAPI or Compose file",
     )
     .option('--serve <command>', 'the command of a server. The client finds it at the URL in BASE_URL')
     .option('--port <port>', 'the variable from which the server takes its port, or a fixed number (default: PORT)')
@@ -50,6 +52,7 @@ export function learnCommand(): Command {
 The program is run several times against a mock: without faults, then with each call declined once, which shows its undos.
 Nothing is forwarded without --upstream. The draft goes to standard output; its field "guessed" lists what to check.
 {order} and {dir} are filled in. Given an effects file with a "client", it prints the requests that the harness derives.
+From a Compose file it drafts the services, as YAML, and runs nothing.
 
 Exit codes: 0 drafted; 3 the program or its client could not be used; 64 usage; 65 a bad file; 130 interrupted.
 
@@ -57,6 +60,7 @@ Examples:
   finality learn --url SEATS_URL -- node checkout.js --order {order} > shop.effects.json
   finality learn --serve 'node server.js' --url BANK_URL -- node --test > shop.effects.json
   finality learn order.har --serve 'node server.js' --url BANK_URL > shop.effects.json
+  finality learn compose.yml > shop.effects.yaml
   finality test effects shop.effects.json`,
     )
     .action(learn);
@@ -125,7 +129,33 @@ async function drafted(
     : EFFECTS.learnServer({ ...given, serve, recording, webhook: options.webhook });
 }
 
+/** The folder of the document to which standard output is redirected, where the system tells it, and else the current one. */
+function folderOfDraft(): string {
+  try {
+    const path = realpathSync('/dev/stdout');
+    return isDocumentName(path) ? dirname(path) : process.cwd();
+  } catch {
+    return process.cwd();
+  }
+}
+
+function learnFromCompose(file: string, bytes: Uint8Array, options: LearnOptions): void {
+  const [option] = Object.keys(options).map((name) => name.replace(/[A-Z]/g, '-$&').toLowerCase());
+  if (option !== undefined) throw usageError(`--${option} would do nothing beside a Compose file`);
+  const looksSecret = (name: string, value: string) => concealing([], {}, [], [[name, value]])(value) !== value;
+  const here = folderOfDraft();
+  const draft = EFFECTS.learnCompose({ bytes, path: resolve(file), here, environment: process.env, looksSecret });
+  print(orThrow(shownName(file), draft).trimEnd());
+  note(`The paths in the draft are right for a file in ${here}.`);
+  note('Check each line under "guessed" and delete it, and add an action; then: finality test effects FILE');
+}
+
 async function learn(command: readonly string[], options: LearnOptions): Promise<void> {
+  const file = fileIn(command);
+  if (file !== undefined && kindOf(file) !== 'effects') {
+    const bytes = orThrow(shownName(file), readBytes(file, LIMITS.failureBytes));
+    if (EFFECTS.isComposeFile(file, bytes)) return learnFromCompose(file, bytes, options);
+  }
   const draft = await attended(async ({ signal, onStart }) => {
     onStart?.();
     const learnt = await drafted(command, options, signal);

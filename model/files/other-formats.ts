@@ -80,7 +80,7 @@ const FORMATS: readonly Format[] = [
   [
     'a Compose file',
     [key('services'), /^ +(?:image|build):|"image" ?:/m],
-    'The harness starts the server itself, without containers. Give its command to finality learn --serve COMMAND -- CLIENT, which drafts a file for finality test effects; name its PostgreSQL or MySQL there under "database".',
+    'To test its services, draft a file for finality test effects from it: finality learn FILE.',
   ],
   [
     'an AsyncAPI description',

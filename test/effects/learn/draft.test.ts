@@ -249,7 +249,7 @@ it('a file with any member replaced gives a draft that the reader accepts, or an
 it.each([
   [JSON.stringify(browsing(SECRETS)).slice(0, 900), /line 1/],
   [JSON.stringify(har(entry('GET /'))), /None of its 1 entries is a request that writes/],
-  ['services:\n  shop:\n    image: shop\n', /It is a Compose file.*finality learn --serve/],
+  ['services:\n  shop:\n    image: shop\n', /It is a Compose file.*finality learn FILE/],
   ['{}', /no HAR file or OpenAPI document/],
 ])('a file that cannot be used is refused: %#', async (file, message) => {
   expect(await learnt(file)).toMatch(message);

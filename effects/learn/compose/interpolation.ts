@@ -1,0 +1,48 @@
+/** Variables as Compose and Dockerfiles write them: `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME:+other}`, `${NAME:?error}`. */
+
+/** A part of an interpolated string. One with a `variable` is that variable's value, and any other was written in the template. */
+export interface Piece {
+  readonly text: string;
+  readonly variable?: string;
+  readonly isUnset?: boolean;
+}
+
+export type Lookup = (name: string) => string | undefined;
+
+const REFERENCE = /\$(?:\$|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-+?]|(?=\})))/;
+
+export function piecesOf(template: string, lookup: Lookup): readonly Piece[] {
+  const pieces: Piece[] = [];
+  let rest = template;
+  for (let match = REFERENCE.exec(rest); match !== null; match = REFERENCE.exec(rest)) {
+    const [whole, bareName, bracedName, operator = ''] = match;
+    const after = rest.slice(match.index + whole.length);
+    const end = bracedName === undefined ? -1 : closingBraceIn(after);
+    const name = end < 0 ? bareName : bracedName;
+    pieces.push({ text: rest.slice(0, match.index) });
+    if (name === undefined) pieces.push({ text: whole === '$$' ? '$' : whole });
+    else pieces.push(...substituted(name, operator, after.slice(0, end), lookup));
+    rest = after.slice(end + 1);
+  }
+  return [...pieces, { text: rest }];
+}
+
+function substituted(variable: string, operator: string, argument: string, lookup: Lookup): readonly Piece[] {
+  const value = lookup(variable);
+  const isMissing = value === undefined || (value === '' && operator.startsWith(':'));
+  if (operator.endsWith('+')) return isMissing ? [] : piecesOf(argument, lookup);
+  if (operator.endsWith('-') && isMissing) return piecesOf(argument, lookup);
+  return [{ text: value ?? '', variable, isUnset: value === undefined }];
+}
+
+/** A default may have references of its own. */
+function closingBraceIn(text: string): number {
+  let depth = 1;
+  for (const { 0: brace, index } of text.matchAll(/[{}]/g)) {
+    depth += brace === '{' ? 1 : -1;
+    if (depth === 0) return index;
+  }
+  return -1;
+}
+
+export const joined = (pieces: readonly Piece[]): string => pieces.map(({ text }) => text).join('');

@@ -1,0 +1,80 @@
+/** A container that runs once and ends, such as a migration. It becomes a part of the `setup` of its database. */
+import { relative } from 'node:path';
+import { shellWord } from '../../../io/launch/shell.ts';
+import { commandOf } from './command.ts';
+import { type Container, dependenciesOf } from './container.ts';
+import { callsHost, type HostNames, namesHost } from './hosts.ts';
+import type { Project } from './project.ts';
+
+const JOB_NAME = /(?:^|[-_.])(?:migrat(?:e|ions?|or)|flyway|liquibase|seed(?:er)?|init|setup)(?:$|[-_.])/i;
+const OF_DATABASE = /^(?:PG|(?:\w+_)?(?:DB|DATABASE|POSTGRES|POSTGRESQL|MYSQL|MARIADB|SQL)_+)([A-Z]+)$/;
+/** The part of a database's placeholder, by the last word of a variable's name. */
+const PARTS: Readonly<Record<string, string>> = {
+  PORT: 'port',
+  USER: 'user',
+  USERNAME: 'user',
+  PASSWORD: 'password',
+  PASS: 'password',
+  NAME: 'name',
+  DB: 'name',
+  DATABASE: 'name',
+};
+
+export function isJob({ name, written }: Container, all: readonly Container[], hosts: HostNames): boolean {
+  const isAwaited = all.some(({ written: { depends_on: dependencies } }) =>
+    Object.entries(Array.isArray(dependencies) ? {} : (dependencies ?? {})).some(
+      ([each, wait]) => hosts.of(each) === name && wait?.condition === 'service_completed_successfully',
+    ),
+  );
+  return isAwaited || (JOB_NAME.test(name) && !written.ports?.length && !written.expose?.length);
+}
+
+export interface SetupStep {
+  readonly database: string;
+  readonly run: string;
+}
+
+/** `databases`: their names in the draft. */
+export function setupStepOf(
+  job: Container,
+  databases: readonly string[],
+  hosts: HostNames,
+  project: Project,
+): SetupStep | undefined {
+  const called = databases.filter((name) => callsHost(job, name));
+  const awaited = dependenciesOf(job.written).map((name) => hosts.of(name));
+  const [database, ...others] = called.length > 0 ? called : databases.filter((name) => awaited.includes(name));
+  const { run, cwd, env } = commandOf(job, project);
+  if (run === undefined || database === undefined || others.length > 0) {
+    project.guess(
+      `${job.name}: it seems to run once, and was left out. Put its command into the "setup" of its database, with {NAME.url}, or under "given".`,
+    );
+    return undefined;
+  }
+  project.guess(
+    `${job.name}: it seems to run once, so it is in the "setup" of ${database}. Check that it takes its address and login from the placeholders there.`,
+  );
+  const assignments = Object.entries(env).map(
+    ([name, value]) => `${name}=${shellWord(valueFor(name, value, database))}`,
+  );
+  const steps = [
+    `cd ${shellWord(relative(project.here, cwd) || '.')}`,
+    ...(assignments.length > 0 ? [`export ${assignments.join(' ')}`] : []),
+    withUrls(run, database),
+  ];
+  return { database, run: `(${steps.join(' && ')})` };
+}
+
+/** While `setup` runs, the database has another address, name and login than the services use. */
+function valueFor(variable: string, value: string, database: string): string {
+  if (value === database && namesHost(value, database, variable)) return `{${database}.host}`;
+  const part = PARTS[OF_DATABASE.exec(variable)?.[1] ?? ''];
+  return part === undefined ? withUrls(value, database) : `{${database}.${part}}`;
+}
+
+function withUrls(text: string, database: string): string {
+  const url = new RegExp(String.raw`://([^\s/]*@)?${database}(?::\d+)?(?:/[\w-]*)?(?![\w.:-])`, 'g');
+  const login = `{${database}.user}:{${database}.password}@`;
+  const address = `{${database}.host}:{${database}.port}/{${database}.name}`;
+  return text.replace(url, (_, oldLogin?: string) => `://${oldLogin === undefined ? '' : login}${address}`);
+}

@@ -1,0 +1,49 @@
+/** The one port at which a service takes requests. */
+import type { Container } from './container.ts';
+import { portsAfter } from './hosts.ts';
+import type { Project } from './project.ts';
+import type { ComposeService } from './schema.ts';
+
+/** Node, Java and Python are debugged at these. */
+const DEBUG_PORTS = [9229, 5005, 5678];
+const LISTENS_AT = /(?:0\.0\.0\.0:|\[::\]:|(?:\s-b|--bind)[ =]:|--(?:server\.)?port[ =]|runserver )(\d+)/;
+const WORKER = /worker|consumer|celery|sidekiq|relay|scheduler|cron/i;
+
+/** The first number of `80`, `80/tcp` or `80-89`. Undefined for UDP, and for what is no port. */
+export function portIn(written: string | number | undefined): number | undefined {
+  const port = Number(/^(\d+)(?:-\d+)?(?:\/tcp)?$/i.exec(String(written).trim())?.[1]);
+  return port >= 1 && port <= 65_535 ? port : undefined;
+}
+
+type Mapping = NonNullable<ComposeService['ports']>[number];
+
+function targetOf(mapping: Mapping): string {
+  if (typeof mapping === 'object') return `${mapping.target}/${mapping.protocol ?? 'tcp'}`;
+  return String(mapping).split(':').at(-1) ?? '';
+}
+
+/** It can be reached from outside at a fixed port. */
+export const isPublished = ({ ports }: ComposeService): boolean =>
+  (ports ?? []).some((each) => (typeof each === 'object' ? each.published !== undefined : /\d:\d/.test(String(each))));
+
+/** `callers`: the variables, commands and configurations of the other services, which may name its port. */
+export function portOf(container: Container, callers: string, { guess }: Project): number | undefined {
+  const { name, written, words, env, exposed } = container;
+  const command = words.join(' ');
+  const listed = [...(written.ports ?? []).map(targetOf), ...(written.expose ?? [])];
+  for (const text of listed.filter((each) => portIn(each) === undefined))
+    guess(`${name}: "${text}" is no TCP port, and was left out. Check "port".`);
+  const portsIn = (texts: readonly (string | number | undefined)[]) => texts.flatMap((text) => portIn(text) ?? []);
+  const stated = portsIn([LISTENS_AT.exec(command)?.[1], ...portsAfter(callers, name), ...listed]);
+  const [port, ...others] = [...new Set(stated)].filter((each) => !DEBUG_PORTS.includes(each) || stated.length === 1);
+  if (others.length > 0)
+    guess(`${name}: a service has one port, so ${port} was taken, and not ${others.join(' or ')}. Check "port".`);
+  if (port !== undefined) return port;
+
+  /** A worker often shares its image and its variables with a server. */
+  const [likely] = WORKER.test(`${name} ${command}`) ? [] : portsIn([env.PORT, env.SERVER_PORT, ...exposed]);
+  if (likely !== undefined)
+    guess(`${name}: port ${likely} is from a variable or from EXPOSE. Remove it if the service does not listen.`);
+  else if (words.length > 0) guess(`${name}: no port is known, so it is a worker. Add "port" if it takes requests.`);
+  return likely;
+}

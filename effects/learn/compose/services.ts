@@ -1,0 +1,102 @@
+/** From the containers of a Compose file to the services of a draft. */
+import { relative } from 'node:path';
+import { commandOf } from './command.ts';
+import { type Container, dependenciesOf } from './container.ts';
+import { callsHost, HostNames, namesHost } from './hosts.ts';
+import { installedService, isDatabase, kindOf } from './installed.ts';
+import { isJob, setupStepOf } from './jobs.ts';
+import { configurationOf, nginxService } from './nginx.ts';
+import { isPublished, portOf } from './ports.ts';
+import type { DraftedService, Project } from './project.ts';
+
+/** A retry or a concurrent request goes to the next replica, so a third shows nothing new. */
+const ENOUGH_REPLICAS = 2;
+
+interface System {
+  readonly containers: readonly Container[];
+  readonly hosts: HostNames;
+  readonly project: Project;
+}
+
+export function servicesOf(written: readonly Container[], project: Project): Record<string, DraftedService> {
+  const hosts = new HostNames(written, project);
+  const containers = written.map((container) => hosts.renamed(container));
+  const system = { containers, hosts, project };
+  const others = containers.filter((container) => kindOf(container) === undefined);
+  const jobs = others.filter((container) => isJob(container, containers, hosts));
+  const own = others
+    .filter((container) => !jobs.includes(container))
+    .map((container) => ({ container, service: ownService(container, system) }))
+    .map((each) => ({ ...each, rank: rankOf(each.container, each.service, system) }))
+    .toSorted((a, b) => b.rank - a.rank);
+  const [front, ...further] = own.filter(({ service }) => service.port !== undefined);
+  if (front !== undefined && further.length > 0)
+    project.guess(
+      `${front.container.name}: it is first, so it gets the requests without "at". Move another up if not.`,
+    );
+
+  const databases = containers.filter((container) => isDatabase(kindOf(container))).map(({ name }) => name);
+  const steps = jobs.flatMap((job) => setupStepOf(job, databases, hosts, project) ?? []);
+  const installed = containers.flatMap((container) => {
+    const kind = kindOf(container);
+    if (kind === undefined) return [];
+    const service = installedService(container, kind, project);
+    const ofJobs = steps.filter(({ database }) => database === container.name).map(({ run }) => run);
+    const setup = [service.setup ?? [], ofJobs].flat().join(' && ') || undefined;
+    return { container, service: { ...service, setup } };
+  });
+  return Object.fromEntries([...own, ...installed].map(({ container, service }) => [container.name, service]));
+}
+
+const isGateway = ({ sort }: Container): boolean => sort === 'nginx' || sort === 'proxy';
+
+function ownService(container: Container, { containers, hosts, project }: System): DraftedService {
+  const configuration = configurationOf(container, project);
+  if (configuration !== undefined) return nginxService(container, configuration, hosts, project);
+  const { name, written, sort } = container;
+  const callers = containers
+    .filter((other) => other !== container)
+    .flatMap((other) => [...Object.values(other.env), ...other.words, configurationOf(other, project)?.text ?? '']);
+  const isOwnCode = sort !== 'server' && !isGateway(container);
+  const { run, cwd, env } = isOwnCode ? commandOf(container, project) : { run: undefined, cwd: project.here, env: {} };
+  if (run === undefined) project.guess(`${name}: ${adviceWithoutCommand(container)}`);
+  const count = Number(written.deploy?.replicas ?? written.scale ?? 1);
+  if (count > ENOUGH_REPLICAS)
+    project.guess(`${name}: it has 2 replicas in place of ${count}. Keep that: two are enough.`);
+  const folder = relative(project.here, cwd);
+  return {
+    run,
+    /** Without `run`, it is `cwd` that tells the service from a mock, so that the reader asks for its command. */
+    cwd: folder || (run === undefined ? '.' : undefined),
+    port: portOf(container, callers.join('\n'), project),
+    replicas: count > 1 ? ENOUGH_REPLICAS : undefined,
+    faults: isGateway(container) ? false : undefined,
+    env,
+  };
+}
+
+function adviceWithoutCommand(container: Container): string {
+  const { image, sort, context } = container;
+  if (sort === 'server')
+    return `the harness cannot start ${image}. Add "run" with a command that starts it with its data in {dir}, or delete the service.`;
+  if (sort === 'nginx')
+    return 'no configuration of nginx was found. Mount one as /etc/nginx/nginx.conf and draft again, or delete the service and give each request "at".';
+  if (sort === 'proxy')
+    return `${image} is a gateway. Add "run" with a command that starts it in the foreground and writes only in {dir}, or delete the service and give each request "at".`;
+  const what = context === undefined && image !== '' ? `the image ${image}` : 'it';
+  return `no command is known for ${what}. Add "run" and "cwd", or delete the service.`;
+}
+
+/** The first service gets the requests. That is the published one which no other calls, or else a published gateway. */
+function rankOf(container: Container, { port, run }: DraftedService, { containers, hosts, project }: System): number {
+  if (port === undefined || container.sort === 'server') return 0;
+  const { name, written } = container;
+  const calls = (other: Container) =>
+    callsHost(other, name) ||
+    dependenciesOf(other.written).some((each) => hosts.of(each) === name) ||
+    namesHost(configurationOf(other, project)?.text ?? '', name);
+  const isCalled = containers.some((other) => other !== container && calls(other));
+  const merits = [isPublished(written), run !== undefined, !isCalled || isGateway(container), isGateway(container)];
+  /** Each merit counts for more than all later ones. */
+  return merits.reduce((rank, isMet) => 2 * rank + Number(isMet), 1);
+}
