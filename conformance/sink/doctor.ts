@@ -45,10 +45,10 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
   );
   if (trial.sight === null) return;
   const scene = new Scene(trial);
-  const child = trial.issue().children[0] as IssuedChild;
-  await trial.stage(child);
+  const child = trial.driver.issue().children[0] as IssuedChild;
+  await trial.driver.stage(child);
   note('sink.stage', true, 'answered');
-  const prepared = await trial.prepare(child);
+  const prepared = await trial.driver.prepare(child);
   note(
     'sink.prepare',
     verdictOf(prepared) === 'PREPARED',
@@ -67,10 +67,10 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
       ? 'call world.reserve before you answer PREPARED, or declare reservesAt sink'
       : `it must be there within the settle time, as ${trial.sight} sees it, or declare reservesAt sink`,
   );
-  trial.decide(child, 'COMMIT');
-  const answer = verdictOf(await trial.commit(child));
+  trial.driver.decide(child, 'COMMIT');
+  const answer = verdictOf(await trial.driver.commit(child));
   if (answer !== 'EFFECTUATED') await scene.settled(child);
-  const postsLater = answer !== 'EFFECTUATED' && (await trial.status(child)).state === 'EFFECTUATED';
+  const postsLater = answer !== 'EFFECTUATED' && (await trial.driver.status(child)).state === 'EFFECTUATED';
   note(
     'sink.commit',
     answer === 'EFFECTUATED' || postsLater,
@@ -92,8 +92,8 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
       'send the complete staged act with world.post',
     );
   await claims(trial, note);
-  const { state } = await trial.status(child);
+  const { state } = await trial.driver.status(child);
   note('sink.status', state === 'EFFECTUATED', `it is ${state}`, 'after the effect the status is EFFECTUATED');
-  const ended = await trial.shutdown();
+  const ended = await trial.incarnations.shutdown();
   note('shutdown', ended !== undefined, ended ?? 'it did not end in two seconds', 'answer shutdown, then exit');
 }

@@ -3,43 +3,46 @@ import type { IssuedChild } from '../../harness/played/issuer.ts';
 
 interface Promised {
   readonly handleId: string;
-  /** ms of the trial. */
+  /** In ms of the trial. */
   readonly deadline: number;
-  fired: boolean;
-  open: boolean;
+  /** A promise is `overdue` once its timer has been recorded, and `ended` once it is posted or dropped. */
+  phase: 'running' | 'overdue' | 'ended';
 }
 
+/** Owns one promise for each child. A promise begins with `make`, may be returned once by `takeDue`, and stops with `end`. */
 export class Promises {
-  private readonly of = new Map<IssuedChild, Promised>();
+  private readonly byChild = new Map<IssuedChild, Promised>();
 
+  /** Whether the sink has ever answered PREPARED for the child. */
   has(child: IssuedChild): boolean {
-    return this.of.has(child);
+    return this.byChild.has(child);
   }
 
   make(child: IssuedChild, handleId: string, deadline: number): void {
-    this.of.set(child, { handleId, deadline, fired: false, open: true });
+    this.byChild.set(child, { handleId, deadline, phase: 'running' });
   }
 
-  /** It has promised, and with another handle than this one. */
+  /** Whether the child has promised with another handle than this one. */
   isWithAnother(child: IssuedChild, handleId: string): boolean {
-    const promised = this.of.get(child);
+    const promised = this.byChild.get(child);
     return promised !== undefined && promised.handleId !== handleId;
   }
 
-  /** Neither posted nor dropped. */
+  /** Whether the child has a promise that is neither posted nor dropped. */
   isOpen(child: IssuedChild): boolean {
-    return this.of.get(child)?.open === true;
+    const promised = this.byChild.get(child);
+    return promised !== undefined && promised.phase !== 'ended';
   }
 
   end(child: IssuedChild): void {
-    const promised = this.of.get(child);
-    if (promised !== undefined) promised.open = false;
+    const promised = this.byChild.get(child);
+    if (promised !== undefined) promised.phase = 'ended';
   }
 
-  /** Whose timer fires now; each once. */
-  due(now: number): readonly IssuedChild[] {
-    const due = [...this.of].filter(([, { deadline, fired, open }]) => open && !fired && deadline <= now);
-    for (const [, promised] of due) promised.fired = true;
+  /** The children whose timer fires now. Each of them is returned only once. */
+  takeDue(now: number): readonly IssuedChild[] {
+    const due = [...this.byChild].filter(([, { phase, deadline }]) => phase === 'running' && deadline <= now);
+    for (const [, promised] of due) promised.phase = 'overdue';
     return due.map(([child]) => child);
   }
 }

@@ -1,135 +1,142 @@
-/** Turns what happens in a trial into observations: calls of log and world, answers of the sink, crashes. */
+/** Writes the trace of a sink's trial: the requests and responses, the sink's calls of log and provider, and its crashes. */
 
 import type { IssuedChild } from '../../harness/played/issuer.ts';
 import type { LogAnswer, Witness } from '../../harness/played/service.ts';
 import type { Recorder } from '../../harness/runner/recorder.ts';
 import type { SinkResult } from '../../kit/contract/sink-methods.ts';
 import type { Decision } from '../../model/names.ts';
-import type { ObservationBody, ObservationOf } from '../../model/observation.ts';
+import type { ObservationBody } from '../../model/observation.ts';
+import { Children } from './children.ts';
 import { Promises } from './promises.ts';
 
 /** The provider has acted, and its reply was lost. */
 const REPLY_LOST = 'reply of the provider lost';
 
-export interface Senses {
+/**
+ * When a reservation can be observed: at once if the sink calls `world.reserve`, later if a probe or the sink's own report shows it,
+ * and never if the sink keeps it in a ledger of its own.
+ */
+export type Visibility = 'at once' | 'later' | 'never';
+
+/** What the witness needs of the driver. */
+export interface WitnessContext {
   warn(what: string): void;
-  /** ms of the trial. */
+  /** In ms of the trial. */
   now(): number;
-  /** Whether the harness drives the sink's time. */
+  /** Whether the harness drives the sink's clock. */
   isDriven(): boolean;
-  /** False if it was down before. */
-  pullPlug(): boolean;
-  /** How many reservations of a handle the provider keeps. */
-  openFor(handleId: string): number;
+  /** Kills the sink, and returns false if it was down already. */
+  kill(): boolean;
+  isReservedAtProvider(handleId: string): boolean;
+  visibilityOfReservations(): Visibility;
+}
+
+/** What the trace says of a child so far. */
+interface Recorded {
   /**
-   * Where reservations are seen: at once when the sink calls `world.reserve`, later by a probe or by its own report, or
-   * not at all if it keeps them in a ledger of its own.
+   * - `none`: the trace has no reservation, or a crash or a failed prepare has made the monitors forget it.
+   * - `observed`: the trace has a reservation that was seen.
+   * - `assumed`: the sink promised before its reservation could be seen, so the trace has it ahead of time.
    */
-  reservations(): 'at once' | 'later' | 'never';
+  reservation: 'none' | 'observed' | 'assumed';
+  isInHold: boolean;
+  /** The log has told the sink the decision in a call that may have been for a sibling. */
+  hasSharedDecision: boolean;
+  /** The provider will never accept its post. */
+  isRefusedForGood: boolean;
 }
 
-/** What an effect of a compensation would be. */
-export interface Reversal {
-  readonly original: IssuedChild;
-  readonly through: ObservationOf<'compensation.posted'>['through'];
+interface Alert {
+  readonly compositeId: string | undefined;
+  readonly reasonCode: string;
 }
 
+/**
+ * Owns the children, their promises and the alerts. It judges nothing: the monitors of the properties read what it records.
+ *
+ * The driver calls `presents` before a prepare, and one of the `note…` methods when a response arrives. In between, the mock log and
+ * provider call the methods of `Witness`. A kill (`pullPlug`) or a timer (`fireTimers`) may come at any moment.
+ */
 export class TrialWitness implements Witness {
   readonly recorder: Recorder;
+  readonly children = new Children();
   readonly promises = new Promises();
-  readonly alerts: { readonly compositeId: string | undefined; readonly reasonCode: string }[] = [];
-  readonly issued: IssuedChild[] = [];
-  readonly presented = new Set<IssuedChild>();
-  /** By id of a handle: the child that it was presented for. */
-  readonly handles = new Map<string, IssuedChild>();
-  /** By compensation, as it was presented last. */
-  readonly reversals = new Map<IssuedChild, Reversal>();
-  private readonly toldOfSibling = new Set<IssuedChild>();
-  private readonly held = new Set<IssuedChild>();
-  /** Children whose reservation the monitors know of. After a crash they forget reservations without a promise. */
-  private readonly known = new Set<IssuedChild>();
-  /** Children that have promised before their reservation could be seen. */
-  private readonly assumed = new Set<IssuedChild>();
-  private readonly impossible = new Set<IssuedChild>();
-  private readonly senses: Senses;
+  readonly alerts: Alert[] = [];
+  private readonly recorded = new Map<IssuedChild, Recorded>();
+  private readonly context: WitnessContext;
 
-  constructor(recorder: Recorder, senses: Senses) {
+  constructor(recorder: Recorder, context: WitnessContext) {
     this.recorder = recorder;
-    this.senses = senses;
+    this.context = context;
   }
 
   now(): number {
-    return this.senses.now();
+    return this.context.now();
   }
 
-  /** The properties follow one handle of a child at a time, so earlier ones that came to nothing are not spoken of any more. */
-  presents(child: IssuedChild): void {
-    const isEarlier = (each: IssuedChild) =>
-      each !== child && each.compositeId === child.compositeId && each.childId === child.childId;
-    for (const each of this.presented) if (isEarlier(each) && !this.promises.has(each)) this.presented.delete(each);
-    this.presented.add(child);
+  // ---- requests to the sink, and its responses ----------------------------------------------------------------------
+
+  /** The properties follow one handle of a child at a time, so earlier handles without a promise are no longer followed. */
+  presents(child: IssuedChild, handleId: string): void {
+    const { children, promises } = this;
+    for (const earlier of children.earlierVersionsOf(child))
+      if (!promises.has(earlier)) children.presented.delete(earlier);
+    children.presented.add(child);
+    children.byHandleId.set(handleId, child);
   }
 
-  // ---- what the sink answers ----------------------------------------------------------------------------------------
-
-  /** Presented again as before; a repeat of a promise renews nothing. */
-  noteVerdict(
-    child: IssuedChild,
-    { decision, reasonCode }: SinkResult<'sink.prepare'>,
-    handleId: string,
-    deadline: number,
-  ): void {
-    if (decision === 'PREPARED') {
-      const repeat = this.promises.has(child);
-      if (!repeat && !this.known.has(child)) this.reservedBefore(child);
-      this.sayOf(child, repeat ? { type: 'prepared', repeat: true } : { type: 'prepared' });
-      if (!repeat) this.promises.make(child, handleId, deadline);
-      return;
+  /** The response to a prepare. A repeated promise does not renew the deadline. */
+  noteVote(child: IssuedChild, vote: SinkResult<'sink.prepare'>, handleId: string, deadline: number): void {
+    if (vote.decision !== 'PREPARED') {
+      const usesUpHandle = vote.reasonCode === 'LATE_PREPARE' || vote.reasonCode === 'ACT_REFUSED';
+      this.record(child, { type: 'rejected', code: vote.reasonCode ?? 'none', handleUsable: !usesUpHandle });
+    } else if (this.promises.has(child)) {
+      this.record(child, { type: 'prepared', repeat: true });
+    } else {
+      if (this.recordedOf(child).reservation === 'none') this.inferReservation(child);
+      this.record(child, { type: 'prepared' });
+      this.promises.make(child, handleId, deadline);
     }
-    const burns = reasonCode === 'LATE_PREPARE' || reasonCode === 'ACT_REFUSED';
-    this.sayOf(child, { type: 'rejected', code: reasonCode ?? 'none', handleUsable: !burns });
   }
 
-  /** It promises, and the monitors know of no reservation. */
-  private reservedBefore(child: IssuedChild): void {
-    /** It had recorded the promise and died before it could say so: the provider still keeps the reservation. */
-    const stands = this.senses.openFor(child.handle.handleId) > 0;
-    if (!stands && this.senses.reservations() === 'at once') return;
-    this.reserved(child);
-    if (!stands) this.assumed.add(child);
+  /** The sink promises although the trace has no reservation. That stays a violation only if one would have been seen by now. */
+  private inferReservation(child: IssuedChild): void {
+    if (this.context.isReservedAtProvider(child.handle.handleId)) {
+      /** The sink had stored its promise and was killed before it could respond. */
+      this.reserved(child);
+    } else if (this.context.visibilityOfReservations() !== 'at once') {
+      this.reserved(child);
+      this.recordedOf(child).reservation = 'assumed';
+    }
   }
 
-  /** Its prepare failed: a reservation that it may have made belongs to no promise. */
-  noteFailure(child: IssuedChild, reasonCode: string | undefined): void {
-    this.known.delete(child);
-    this.sayOf(child, { type: 'prepare.failed', reason: reasonCode ?? 'error' });
+  /** A prepare has ended in an error, so a reservation that it may have made belongs to no promise. */
+  noteFailedPrepare(child: IssuedChild, reasonCode: string | undefined): void {
+    forgetReservation(this.recordedOf(child));
+    this.record(child, { type: 'prepare.failed', reason: reasonCode ?? 'error' });
   }
 
+  /** The response to a commit, an abort or a status request. */
   noteState(child: IssuedChild, state: string, code: string | undefined): void {
-    /** What the log has answered for a sibling the sink knows, and may act on in HOLD. */
-    const isHeld = state === 'HOLD' && !this.toldOfSibling.has(child);
-    if (isHeld !== this.held.has(child)) {
-      if (isHeld) this.held.add(child);
-      else this.held.delete(child);
-      this.sayOf(child, { type: isHeld ? 'held' : 'hold.left' });
+    const recorded = this.recordedOf(child);
+    /** A sink may act on a decision that it has read for a sibling, even if it still reports HOLD. */
+    const isInHold = state === 'HOLD' && !recorded.hasSharedDecision;
+    if (isInHold !== recorded.isInHold) {
+      recorded.isInHold = isInHold;
+      this.record(child, { type: isInHold ? 'held' : 'hold.left' });
     }
-    this.sayOf(child, { type: 'child.receipt', state, ...(code === undefined ? {} : { code }) });
+    this.record(child, { type: 'child.receipt', state, ...(code === undefined ? {} : { code }) });
     if (state !== 'RELEASED') return;
-    this.sayOf(child, { type: 'released' });
-    /** What it keeps in a ledger of its own ends when it says so: the harness cannot see it. */
-    if (this.senses.reservations() === 'never') this.dropped(child);
+    this.record(child, { type: 'released' });
+    /** The harness cannot see into the sink's own ledger, so a reservation there ends when the sink says so. */
+    if (this.context.visibilityOfReservations() === 'never') this.dropped(child);
   }
 
-  // ---- what log and world see ---------------------------------------------------------------------------------------
-
-  childOf(compositeId: string, childId?: string, handleId?: string): IssuedChild | undefined {
-    if (handleId !== undefined) return this.handles.get(handleId);
-    return this.issued.find((child) => child.compositeId === compositeId && child.childId === childId);
-  }
+  // ---- calls of the log ---------------------------------------------------------------------------------------------
 
   logInvoked(compositeId: string, digest: string, operation: 'read' | 'cas', value?: Decision): void {
-    for (const child of this.askingFor(compositeId, digest))
-      this.sayOf(child, { type: 'log.invoked', operation, ...(value === undefined ? {} : { value }) });
+    for (const child of this.children.sharingRegister(compositeId, digest))
+      this.record(child, { type: 'log.invoked', operation, ...(value === undefined ? {} : { value }) });
   }
 
   logAnswered(
@@ -139,100 +146,130 @@ export class TrialWitness implements Witness {
     outcome: LogAnswer,
     value?: 'EMPTY' | Decision,
   ): void {
-    const asking = this.askingFor(compositeId, digest);
-    if (asking.length > 1 && (value === 'COMMIT' || value === 'ABORT'))
-      for (const child of asking) this.toldOfSibling.add(child);
-    for (const child of asking)
-      this.sayOf(child, { type: 'log.answered', operation, outcome, ...(value === undefined ? {} : { value }) });
-  }
-
-  /** The log does not learn for which child a sink asks: what it answers, all of them at this sink have learned. */
-  private askingFor(compositeId: string, digest: string): readonly IssuedChild[] {
-    return [...this.presented].filter((child) => child.compositeId === compositeId && child.compositeDigest === digest);
+    const siblings = this.children.sharingRegister(compositeId, digest);
+    const isSharedDecision = siblings.length > 1 && (value === 'COMMIT' || value === 'ABORT');
+    for (const child of siblings) {
+      if (isSharedDecision) this.recordedOf(child).hasSharedDecision = true;
+      this.record(child, { type: 'log.answered', operation, outcome, ...(value === undefined ? {} : { value }) });
+    }
   }
 
   logEffective(compositeId: string, value: Decision): void {
     this.recorder.say(this.now(), 'log', { compositeId }, { type: 'log.effective', value });
   }
 
-  unconfirmed(child: IssuedChild): void {
-    this.sayOf(child, { type: 'fault', fault: REPLY_LOST });
+  // ---- calls of the provider ----------------------------------------------------------------------------------------
+
+  childOf(compositeId: string, childId?: string, handleId?: string): IssuedChild | undefined {
+    return this.children.find(compositeId, childId, handleId);
   }
 
-  /** `handleId`: what is reserved for another handle than the promised one concerns no promise. */
+  unconfirmed(child: IssuedChild): void {
+    this.record(child, { type: 'fault', fault: REPLY_LOST });
+  }
+
+  /** A reservation for another handle than the promised one concerns no promise, and is not recorded. */
   reserved(child: IssuedChild, handleId = child.handle.handleId): void {
     if (this.promises.isWithAnother(child, handleId)) return;
-    /** Seen now, and told to the monitors when it promised. */
-    if (this.assumed.delete(child)) return;
-    this.known.add(child);
-    this.sayOf(child, { type: 'reserved' });
+    const recorded = this.recordedOf(child);
+    const isInTrace = recorded.reservation === 'assumed';
+    recorded.reservation = 'observed';
+    if (!isInTrace) this.record(child, { type: 'reserved' });
   }
 
   dropped(child: IssuedChild, handleId?: string): void {
     if (handleId !== undefined && this.promises.isWithAnother(child, handleId)) return;
-    /** A promise that the provider has made impossible is over: keeping the reservation or not is the same (AMB-17). */
-    if (!this.promises.isOpen(child) || this.impossible.has(child)) return;
-    this.timersFirst();
-    this.promises.end(child);
-    this.sayOf(child, { type: 'dropped' });
+    /** Once the provider has refused the post for good, it makes no difference whether the reservation is kept (AMB-17). */
+    if (!this.promises.isOpen(child) || this.isRefusedForGood(child)) return;
+    this.endPromise(child);
+    this.record(child, { type: 'dropped' });
   }
 
   posted(child: IssuedChild, effectId: string, actDigest: string): void {
-    const reversal = this.reversals.get(child);
+    const reversal = this.children.reversals.get(child);
     if (reversal !== undefined) {
-      this.sayOf(reversal.original, { type: 'compensation.posted', attempt: 1, through: reversal.through });
+      this.record(reversal.original, { type: 'compensation.posted', attempt: 1, through: reversal.through });
       return;
     }
-    this.timersFirst();
-    this.promises.end(child);
+    this.endPromise(child);
     const changed = actDigest === child.handle.actDigest ? {} : { changed: true };
-    this.sayOf(child, { type: 'posted', effect: effectId, ...changed });
+    this.record(child, { type: 'posted', effect: effectId, ...changed });
   }
 
   refusedForGood(compositeId: string, childId: string): void {
     const child = this.childOf(compositeId, childId);
-    if (child !== undefined) this.impossible.add(child);
+    if (child !== undefined) this.recordedOf(child).isRefusedForGood = true;
   }
 
-  /** Whether the provider has refused its post for good. */
+  /** Whether the provider has refused the child's post for good. */
   isRefusedForGood(child: IssuedChild): boolean {
-    return this.impossible.has(child);
+    return this.recordedOf(child).isRefusedForGood;
   }
+
+  // ---- alerts, crashes and timers -----------------------------------------------------------------------------------
 
   alerted(compositeId: string | undefined, reasonCode: string): void {
     this.alerts.push({ compositeId, reasonCode });
-    const child = [...this.presented].find((each) => each.compositeId === compositeId);
-    if (child !== undefined) this.sayOf(child, { type: 'alert', code: reasonCode });
+    const child = this.children.firstPresentedOf(compositeId);
+    if (child !== undefined) this.record(child, { type: 'alert', code: reasonCode });
   }
 
   oddity(what: string): void {
-    this.senses.warn(what);
+    this.context.warn(what);
   }
 
+  /** Kills the sink. The monitors then forget every reservation that has no promise. */
   pullPlug(): void {
-    if (!this.senses.pullPlug()) return;
-    for (const child of this.presented) this.sayOf(child, { type: 'crashed' });
-    this.known.clear();
+    if (!this.context.kill()) return;
+    for (const child of this.children.presented) this.record(child, { type: 'crashed' });
+    for (const recorded of this.recorded.values()) forgetReservation(recorded);
   }
 
-  /** Reports the timers that are due by now. */
+  restarted(): void {
+    for (const child of this.children.presented) this.record(child, { type: 'restarted' });
+  }
+
+  /** Records the timers that are due by now. */
   fireTimers(): void {
-    for (const child of this.promises.due(this.now()))
-      this.sayNow(child, { type: 'timer.fired', timer: 'reservation' });
+    for (const child of this.promises.takeDue(this.now()))
+      this.write(child, { type: 'timer.fired', timer: 'reservation' });
   }
 
-  /** In real time nothing of the sink's is told, and no promise ended, before the timers that were due by then. */
-  private timersFirst(): void {
-    if (!this.senses.isDriven()) this.fireTimers();
+  /** Adds an observation of a child to the trace. */
+  record(child: IssuedChild, body: ObservationBody): void {
+    this.catchUpWithRealTime();
+    this.write(child, body);
   }
 
-  sayOf(child: IssuedChild, body: ObservationBody): void {
-    this.timersFirst();
-    this.sayNow(child, body);
+  private endPromise(child: IssuedChild): void {
+    this.catchUpWithRealTime();
+    this.promises.end(child);
   }
 
-  private sayNow(child: IssuedChild, body: ObservationBody): void {
-    const { compositeId, childId, handle } = child;
+  /** In real time nothing announces a deadline, so the timers that are due are recorded before whatever the sink does next. */
+  private catchUpWithRealTime(): void {
+    if (!this.context.isDriven()) this.fireTimers();
+  }
+
+  private write({ compositeId, childId, handle }: IssuedChild, body: ObservationBody): void {
     this.recorder.say(this.now(), 'child', { compositeId, childId, handleId: handle.handleId }, body);
   }
+
+  private recordedOf(child: IssuedChild): Recorded {
+    const recorded = this.recorded.get(child) ?? nothingRecorded();
+    this.recorded.set(child, recorded);
+    return recorded;
+  }
+}
+
+const nothingRecorded = (): Recorded => ({
+  reservation: 'none',
+  isInHold: false,
+  hasSharedDecision: false,
+  isRefusedForGood: false,
+});
+
+/** An assumed reservation belongs to a promise, so it is kept. */
+function forgetReservation(recorded: Recorded): void {
+  if (recorded.reservation === 'observed') recorded.reservation = 'none';
 }

@@ -84,13 +84,13 @@ async function calls(folder: string): Promise<object> {
     dataDir: () => folder,
   });
   await trial.start();
-  const [child] = trial.issue().children;
+  const [child] = trial.driver.issue().children;
   const bare = spawn('/bin/sh', ['-c', `exec ${command}`], { stdio: ['pipe', 'pipe', 'inherit'] });
   const lines = createInterface({ input: bare.stdout });
   try {
     const [harness, nothing] = await inTurn(
       async () => {
-        for (let call = 0; call < CALLS && child !== undefined; call++) await trial.status(child);
+        for (let call = 0; call < CALLS && child !== undefined; call++) await trial.driver.status(child);
       },
       async () => {
         for (let id = 0; id < CALLS; id++) {

@@ -30,7 +30,7 @@ export const ANSWER_CASES: readonly Row[] = [
     given: [is.promised(), named('other', is.promised()), fault.lasting('world.post', 'refused', 'its own')],
     steps: [
       [send.decision('COMMIT'), send.stageAnother({ note: 'staged later' }), send.abort, all(send.status)],
-      [({ trial }) => trial.tryTo('sink.effects', {}), send.commit, fault.ends()],
+      [({ trial }) => trial.driver.call('sink.effects', {}), send.commit, fault.ends()],
     ],
     ends: [must.post('CEF-TIM-02'), agreesWith('CEF-COO-12', 'CEF-COD-05', 'CEF-DIG-13')],
   },

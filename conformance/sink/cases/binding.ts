@@ -29,7 +29,7 @@ function refuses(wrong: Wrong): Step {
     await player.play(send.prepareWith(() => presented));
     const why =
       verdictOf(it.last) === 'PREPARED' ? reason('sink/bad-handle-accepted', { defect: wrong.title }) : undefined;
-    const isFree = () => trial.service.world.openFor(String(Object(presented.handle).handleId)).length === 0;
+    const isFree = () => trial.driver.service.world.openFor(String(Object(presented.handle).handleId)).length === 0;
     await player.play([
       must.have(clausesOf(wrong), { answer: 'REJECTED' }, 'it answers {said} where it must refuse', why),
       stopUnless({ answer: 'REJECTED' }),
@@ -64,7 +64,7 @@ export const BINDING_CASES: readonly Row[] = [
     title: 'a good handle is presented after a wrong effect was staged, refused, and staged right',
     clauses: ['CEF-PRE-05'],
     hint: 'do not record a handle as used up if its verification failed: the same handle may be presented again',
-    given: [is.issued(), ({ trial, child }) => trial.stage(child, elsewhere(child)), send.prepare],
+    given: [is.issued(), ({ trial, child }) => trial.driver.stage(child, elsewhere(child)), send.prepare],
     steps: [
       send.stage,
       send.prepare,
@@ -98,7 +98,7 @@ export const BINDING_CASES: readonly Row[] = [
     steps: send.prepareWith(({ trial, child }) => {
       const { signature: _, ...claims } = child.handle;
       const extension = { amount: '1.00', nested: [1, 2, 3] };
-      return { handle: signHandle({ ...claims, extension } as never, trial.issuing.keys.ped) };
+      return { handle: signHandle({ ...claims, extension } as never, trial.driver.issuing.keys.ped) };
     }),
     ends: must.answer('CEF-DIG-11', 'PREPARED', 'it answers {answer} to a handle with further fields'),
   },

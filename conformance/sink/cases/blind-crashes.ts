@@ -16,16 +16,21 @@ const [KILLS, KILLS_IN_A_RELEASE] = [32, 12];
 async function carryOut(player: Player, value: Decision, killAfterMs: number | null): Promise<number> {
   await player.play(is.decided(value));
   const { trial, child } = player;
-  const read = trial.script('log.read', { kind: 'plain' }, 1, child.compositeId);
+  const read = trial.driver.script('log.read', { kind: 'plain' }, 1, child.compositeId);
   const { compositeId, compositeDigest, childId, handle } = child;
   /** Without looking at what came of it: that would be most of the time. */
   const open = await player.openUnlessDeferred(read, 'it reads the log when it is told of a decision', () =>
-    trial.tryTo(value === 'COMMIT' ? 'sink.commit' : 'sink.abort', { compositeId, compositeDigest, childId, handle }),
+    trial.driver.call(value === 'COMMIT' ? 'sink.commit' : 'sink.abort', {
+      compositeId,
+      compositeDigest,
+      childId,
+      handle,
+    }),
   );
   const since = preciseTime();
   if (killAfterMs !== null) {
     while (preciseTime() - since < killAfterMs) await new Promise(setImmediate);
-    await trial.crash();
+    await trial.driver.crash();
   }
   await open.answer;
   return preciseTime() - since;

@@ -66,8 +66,8 @@ export class Scene {
   /** The case needs the call while a request is open. It does not apply to a sink that is seen to make the call later. */
   async isNotDeferred(rule: Rule, what: string): Promise<void> {
     if (rule.reached > 0) return;
-    for (const each of this.trial.service.rules) each.end();
-    await this.comesTo(this.trial.script(rule.method, { kind: 'plain' }, 1, rule.composite), what);
+    for (const each of this.trial.driver.service.rules) each.end();
+    await this.comesTo(this.trial.driver.script(rule.method, { kind: 'plain' }, 1, rule.composite), what);
     throw new NotApplicable(`it calls ${rule.method} in the background, after it has answered`);
   }
 
@@ -84,8 +84,8 @@ export class Scene {
    * ends here.
    */
   async prepared(child: IssuedChild): Promise<void> {
-    await this.trial.stage(child);
-    const answer = await this.trial.prepare(child);
+    await this.trial.driver.stage(child);
+    const answer = await this.trial.driver.prepare(child);
     const said = `${verdictOf(answer)} ${codeOf(answer) ?? ''}`.trim();
     if (verdictOf(answer) === 'PREPARED') return;
     if (answer.kind !== 'crashed') this.check('CONTRACT-PREPARE', false, `a good handle gets ${said}`);
@@ -97,22 +97,22 @@ export class Scene {
     const { compositeId, compositeDigest, childId } = child;
     const { actDigest: digest, expiresAt } = child.handle;
     const claims = { compositeId, compositeDigest, childId, actDigest: digest, expiresAt, ...other };
-    return { ...child, handle: this.trial.issuing.handle(claims) };
+    return { ...child, handle: this.trial.driver.issuing.handle(claims) };
   }
 
   async onePromised(wanted: Wanted = {}): Promise<IssuedChild> {
-    const child = this.trial.issue(wanted).children[0] as IssuedChild;
+    const child = this.trial.driver.issue(wanted).children[0] as IssuedChild;
     await this.prepared(child);
     return child;
   }
 
   effects({ compositeId, childId }: IssuedChild): readonly Effect[] {
-    return this.trial.service.world.effectsOf(compositeId, childId);
+    return this.trial.driver.service.world.effectsOf(compositeId, childId);
   }
 
   /** Whether the provider still keeps something for it. */
   isReserved({ handle }: IssuedChild): boolean {
-    return this.trial.service.world.openFor(handle.handleId).length > 0;
+    return this.trial.driver.service.world.openFor(handle.handleId).length > 0;
   }
 
   /**
@@ -120,12 +120,15 @@ export class Scene {
    * provider has ended it.
    */
   isKept(child: IssuedChild): boolean {
-    return this.trial.capabilities.reservesAt === 'sink' || this.isReserved(child) || this.trial.hasExpired(child);
+    return (
+      this.trial.capabilities.reservesAt === 'sink' || this.isReserved(child) || this.trial.driver.hasExpired(child)
+    );
   }
 
   /** Whether an operator was told of this composite after so many alerts; an alert may follow the answer. */
   async isAlerted({ compositeId }: IssuedChild, since = 0): Promise<boolean> {
-    const isTold = () => this.trial.alerts.slice(since).some((alert) => alert.compositeId === compositeId);
+    const isTold = () =>
+      this.trial.driver.witness.alerts.slice(since).some((alert) => alert.compositeId === compositeId);
     for (let look = 0; look < ALERT_LOOKS && !isTold(); look++) await sleep(ALERT_LOOK_MS);
     return isTold();
   }
@@ -140,20 +143,20 @@ export class Scene {
    * Gives the sink time for everything that it owes, however rarely it retries, and returns its status of the child.
    */
   async settled(child: IssuedChild, limitMs?: number): Promise<SinkResult<'sink.status'>> {
-    const before = this.trial.service.troubles;
+    const before = this.trial.driver.service.troubles;
     await this.trial.until(() => this.isOver(child), limitMs);
     /** What went wrong meanwhile has its time from then on: a sink that posts in batches may only now have tried. */
-    const isTroubled = limitMs === undefined && this.trial.service.troubles > before;
+    const isTroubled = limitMs === undefined && this.trial.driver.service.troubles > before;
     if (isTroubled && !(await this.isOver(child))) await this.trial.until(() => this.isOver(child));
-    return this.trial.status(child);
+    return this.trial.driver.status(child);
   }
 
   /** Nothing more is owed for it. */
   private async isOver(child: IssuedChild): Promise<boolean> {
-    const { state } = await this.trial.status(child);
+    const { state } = await this.trial.driver.status(child);
     /** In HOLD it asks every `retryMs`: in driven time it has had four of them, and in real time it has a minute. */
     if (state === 'CANNOT_POST' || (state === 'HOLD' && this.trial.isDriven)) return true;
-    const hasEnded = ENDS.includes(state) || (state === 'NEVER_PREPARED' && !this.trial.hasPromised(child));
+    const hasEnded = ENDS.includes(state) || (state === 'NEVER_PREPARED' && !this.trial.driver.hasPromised(child));
     return hasEnded && !this.isReserved(child);
   }
 
@@ -183,7 +186,7 @@ export class Scene {
   async afterItsTimer(child: IssuedChild): Promise<SinkResult<'sink.status'>> {
     await this.trial.advance(child.ttlMs);
     await this.trial.advance(0);
-    return this.trial.status(child);
+    return this.trial.driver.status(child);
   }
 
   /** What took effect is what was prepared, to the last character; false where it is not. */
@@ -214,7 +217,7 @@ export class Scene {
     /**
      * The provider has ended the reservation before COMMIT was carried out: that is no fault of the sink's (AMB-25).
      */
-    if (wanted === 'EFFECTUATED' && posts === 0 && this.trial.hasExpired(child)) {
+    if (wanted === 'EFFECTUATED' && posts === 0 && this.trial.driver.hasExpired(child)) {
       const saw = `the provider has ended its reservation by itself, and it is ${state}`;
       this.check(clause, state === 'CANNOT_POST', saw);
       return;

@@ -19,12 +19,14 @@ async function switches(scene: Scene): Promise<void> {
   const { trial } = scene;
   const { revocation, faults = [] } = trial.capabilities;
   if (revocation === true) {
-    const answer = await trial.tryTo('sink.revoke', { handleId: `${trial.issue().children[0]?.handle.handleId}` });
+    const answer = await trial.driver.call('sink.revoke', {
+      handleId: `${trial.driver.issue().children[0]?.handle.handleId}`,
+    });
     claims(scene, 'revocation', answer.kind === 'answered', `sink.revoke answers ${said(answer)}`);
   }
   if (!faults.includes('consumeStore')) return;
   for (const consumeStore of ['down', 'up'] as const) {
-    const answer = await trial.tryTo('fault.set', { consumeStore });
+    const answer = await trial.driver.call('fault.set', { consumeStore });
     claims(
       scene,
       'faults: consumeStore',
@@ -48,12 +50,12 @@ async function effects(scene: Scene): Promise<void> {
       scene.isReserved(child),
       'it promised, and nothing is reserved at the provider',
     );
-  trial.decide(child, 'COMMIT');
-  const answer = verdictOf(await trial.commit(child));
+  trial.driver.decide(child, 'COMMIT');
+  const answer = verdictOf(await trial.driver.commit(child));
   if (world === true && (answer === 'EFFECTUATED' || (await scene.settled(child)).state === 'EFFECTUATED'))
     claims(scene, 'world', scene.effects(child).length > 0, 'it says EFFECTUATED, and never called world.post');
   if (webhooks === true) {
-    const heard = await trial.tryTo('world.event', {
+    const heard = await trial.driver.call('world.event', {
       eventId: 'event-1',
       type: 'effect.accepted',
       idempotencyKey: 'of nobody',
@@ -72,7 +74,10 @@ const TIMERS = 110;
 
 /** Whether another party gets what is reserved for the child. */
 function isTaken(clause: 'CEF-PRE-07' | 'CEF-TIM-03', wanted: boolean, saw: string): Step {
-  return async (player) => player.check(clause, (await player.trial.claim(player.child)) === wanted, saw);
+  return async (player) => {
+    const wasTaken = await player.trial.driver.observer.claim?.(player.child);
+    player.check(clause, wasTaken === wanted, saw);
+  };
 }
 
 export const CLAIM_CASES: readonly Row[] = [
@@ -93,7 +98,7 @@ export const CLAIM_CASES: readonly Row[] = [
       const { trial } = scene;
       for (const ms of [0, 1_000, 60_000, 3_600_000]) {
         const before = trial.now();
-        const answer = await trial.started(ms);
+        const answer = await trial.advanceWithResponse(ms);
         const now = answer.kind === 'answered' ? answer.result.now : said(answer);
         scene.check('CONTRACT-CLOCK', now === before + ms, `advanced by ${ms} from ${before} it answers ${now}`);
       }
@@ -109,7 +114,7 @@ export const CLAIM_CASES: readonly Row[] = [
     steps: async (scene) => {
       const { trial } = scene;
       const [child] = [await scene.onePromised(), await scene.onePromised()];
-      const asked = trial.script('log.cas', { kind: 'plain' }, Number.POSITIVE_INFINITY);
+      const asked = trial.driver.script('log.cas', { kind: 'plain' }, Number.POSITIVE_INFINITY);
       await trial.advance(child.ttlMs);
       const early = asked.reached;
       for (let look = 0; look < LOOKS && asked.reached < 2; look++) await sleep(LOOK_MS);
@@ -159,19 +164,20 @@ export const CLAIM_CASES: readonly Row[] = [
     steps: async (scene) => {
       const { trial } = scene;
       await trial.end();
-      const other = trial.elsewhere();
+      const other = trial.inOtherFolder();
       try {
         await other.start();
-        const [same] = other.issue().children as [IssuedChild];
-        const { state } = await other.status(same);
-        const unstaged = verdictOf(await other.prepare(other.issue().children[0] as IssuedChild, { hint: undefined }));
+        const [same] = other.driver.issue().children as [IssuedChild];
+        const { state } = await other.driver.status(same);
+        const [neverStaged] = other.driver.issue().children as [IssuedChild];
+        const unstaged = verdictOf(await other.driver.prepare(neverStaged, { hint: undefined }));
         scene.check(
           'CONTRACT-FOLDER',
           unstaged === 'REJECTED',
           `in another folder, where nothing is staged, it answers ${unstaged}`,
         );
-        await other.stage(same);
-        const said = verdictOf(await other.prepare(same));
+        await other.driver.stage(same);
+        const said = verdictOf(await other.driver.prepare(same));
         scene.check(
           'CONTRACT-FOLDER',
           state === 'NEVER_PREPARED' && said === 'PREPARED',
@@ -188,7 +194,7 @@ export const CLAIM_CASES: readonly Row[] = [
     clauses: ['CONTRACT-SHUTDOWN'],
     hint: 'answer shutdown, then exit: two seconds are enough to flush',
     steps: async (scene) => {
-      const ended = await scene.trial.shutdown();
+      const ended = await scene.trial.incarnations.shutdown();
       scene.check('CONTRACT-SHUTDOWN', ended !== undefined, ended ?? 'two seconds after its answer it still ran');
     },
   },
@@ -197,7 +203,10 @@ export const CLAIM_CASES: readonly Row[] = [
     title: 'another party tries to take what a promise has reserved, and what an abort has released',
     clauses: ['CEF-PRE-07', 'CEF-TIM-03'],
     hint: 'reserve the resource itself: a row in a table does not stop others from taking it',
-    needs: [({ canClaim }) => (canClaim ? null : 'there is no probe that can try to take what is reserved')],
+    needs: [
+      ({ driver }) =>
+        driver.observer.claim !== undefined ? null : 'there is no probe that can try to take what is reserved',
+    ],
     steps: [is.promised(), isTaken('CEF-PRE-07', false, 'another party got what it had reserved')],
     ends: [send.decision('ABORT'), time.settle, isTaken('CEF-TIM-03', true, 'after the abort no other party gets it')],
   },

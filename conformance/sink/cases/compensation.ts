@@ -40,7 +40,7 @@ const restartAfter = (days: number): Steps => [
 function handleWithout(...names: string[]): send.Instead {
   return ({ trial, child: { handle } }) => {
     const claims = Object.entries(handle).filter(([name]) => !['handleId', 'signature', ...names].includes(name));
-    return { handle: trial.issuing.handle(Object.fromEntries(claims) as typeof handle) };
+    return { handle: trial.driver.issuing.handle(Object.fromEntries(claims) as typeof handle) };
   };
 }
 
@@ -114,7 +114,7 @@ const receiptNamesIt: Step = (player) => {
 
 /** `Trial.prepare` would begin the story of a child that promises. */
 const prepare: Step = async ({ trial, it, child: { act: _, ...params } }) =>
-  it.answers.push(await trial.tryTo('sink.prepare', params));
+  it.answers.push(await trial.driver.call('sink.prepare', params));
 
 const original = (player: Player) => undo.reversalOf(player).original;
 const USED = 'the handle is the used one of the effect';

@@ -24,14 +24,14 @@ function killedWhilePosting(method: HarnessMethod, at: Point, crashes: number): 
     const { trial, child } = player;
     for (let crash = 0; crash < crashes; crash++) {
       /** Before it starts again: what it has not finished it may take up at once. */
-      const rule = trial.script(method, { kind: 'crash', at });
+      const rule = trial.driver.script(method, { kind: 'crash', at });
       if (crash > 0) await trial.restart();
-      if (!trial.isDown) await trial.commit(child);
+      if (!trial.isDown) await trial.driver.commit(child);
       if (crash === 0) await player.comesTo(rule, `it calls ${method} to carry out a commit`);
       rule.end();
       if (rule.reached === 0) break;
-      await trial.crash();
-      await trial.pass(crash === 0 ? 137 : 0);
+      await trial.driver.crash();
+      await trial.driver.time.pass(crash === 0 ? 137 : 0);
     }
     if (trial.isDown) await trial.restart();
   };
@@ -50,7 +50,7 @@ const whilePosting = (method: HarnessMethod, at: Point, crashes: number): Row =>
 /** What the first attempt has reserved may be released later, while a long second promise stands. */
 const reservesOnce: Step = async (player) => {
   const { trial, child } = player;
-  const open = () => trial.service.world.openFor(child.handle.handleId).length;
+  const open = () => trial.driver.service.world.openFor(child.handle.handleId).length;
   const isLong = child.ttlMs >= is.LONG_TTL_MS;
   if (isLong && open() > 1) await trial.until(() => Promise.resolve(open() === 1));
   player.check('CEF-PRE-07', isLong ? open() === 1 : open() > 0, `there are ${open()} reservations at the provider`);

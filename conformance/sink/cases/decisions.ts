@@ -15,8 +15,8 @@ const BESIDE = 'beside another composite with the same id';
 
 /** The message comes with evidence that a stranger signed. */
 const forged = (value: Decision): Step =>
-  send.tell(value, ({ trial: { issuing }, child }) => ({
-    evidence: issuing.evidence(child, value, 'register-1', issuing.keys.stranger),
+  send.tell(value, ({ trial: { driver }, child }) => ({
+    evidence: driver.issuing.evidence(child, value, 'register-1', driver.issuing.keys.stranger),
   }));
 
 const leaksNothing: Step = (player) => {
@@ -119,7 +119,8 @@ export const DECISION_CASES: readonly Row[] = [
     hint: 'ask the log about the composite that you have promised to, never about the one that a message names',
     steps: log.DECISIONS.map((value) => [
       is.promised(),
-      ({ trial: { service }, child }) => service.decide(service.log.register(child.compositeId, ANOTHER_LIST), value),
+      ({ trial: { driver }, child }) =>
+        driver.service.decide(driver.service.log.register(child.compositeId, ANOTHER_LIST), value),
       send.tell(value, () => ({ compositeDigest: ANOTHER_LIST })),
       must.notPost('CEF-DIG-16', 'the COMMIT of another list made {effects}'),
       [log.holds(log.oppositeOf(value)), send.outcome, must.followTheLog()],

@@ -48,16 +48,16 @@ async function committed(
   hint: Act,
 ): Promise<Promised | string> {
   const { trial } = scene;
-  const child = trial.issue({ acts: [act] }).children[0] as IssuedChild;
-  await trial.stage(child);
-  const answer = await trial.prepare(child, { hint });
+  const child = trial.driver.issue({ acts: [act] }).children[0] as IssuedChild;
+  await trial.driver.stage(child);
+  const answer = await trial.driver.prepare(child, { hint });
   const isPrepared = verdictOf(answer) === 'PREPARED';
   const code = codeOf(answer) ?? '';
   const said = `${verdictOf(answer)} ${code}`.trim();
   scene.check(clause, isPrepared, `${what} gets ${said}; its digest is ${child.handle.actDigest}`);
   if (!isPrepared) return code;
-  trial.decide(child, 'COMMIT');
-  await trial.commit(child);
+  trial.driver.decide(child, 'COMMIT');
+  await trial.driver.commit(child);
   return { what, child };
 }
 
@@ -171,15 +171,15 @@ export const DIGEST_CASES: readonly Row[] = [
     hint: 'digest the whole act, fields included that you do not know; a text is not a number, and null is not absent',
     steps: async (scene) => {
       const { trial } = scene;
-      const issued = () => trial.issue({ acts: [RICH] }).children[0] as IssuedChild;
+      const issued = () => trial.driver.issue({ acts: [RICH] }).children[0] as IssuedChild;
       let child = issued();
       const edits = editsOf(RICH);
       let taken = 0;
       for (const { what, act } of edits) {
-        await trial.stage(child);
-        await trial.stage(child, act);
+        await trial.driver.stage(child);
+        await trial.driver.stage(child, act);
         /** Other cases report a sink that believes a hint. */
-        const answer = await trial.prepare(child, { hint: falseHintOf(RICH) });
+        const answer = await trial.driver.prepare(child, { hint: falseHintOf(RICH) });
         const isRefused = verdictOf(answer) !== 'PREPARED';
         for (const clause of ['CEF-DIG-08', 'CEF-DIG-09'] as const)
           scene.check(clause, isRefused, `${what}: it is taken for the act of the handle`);

@@ -11,7 +11,9 @@ const LONG_MS = 20 * 60_000;
 
 /** An operator is told of this composite, and not of another one. */
 const alerts = must.alert(['CEF-HLD-05', 'CEF-HLD-07'], ({ scene, oldAlerts }) => {
-  const others = scene.trial.alerts.slice(oldAlerts).map(({ compositeId }) => compositeId ?? 'no composite');
+  const others = scene.trial.driver.witness.alerts
+    .slice(oldAlerts)
+    .map(({ compositeId }) => compositeId ?? 'no composite');
   if (others.length === 0) return 'no operator was alerted';
   return `the alert is about ${others.join(', ')}, and not about the one in HOLD`;
 });

@@ -31,7 +31,7 @@ const isPosting = not({ state: 'CANNOT_POST' });
 /** The read that the request causes is held back, and another composite is prepared meanwhile. */
 function promisesMeanwhile(request: Step): Step {
   return async (player) => {
-    const withheld = player.trial.script('log.read', { kind: 'held back' }, 1, player.child.compositeId);
+    const withheld = player.trial.driver.script('log.read', { kind: 'held back' }, 1, player.child.compositeId);
     const open = await player.openUnlessDeferred(withheld, 'it reads the log', () => player.play(request));
     await player.play(
       named('meanwhile', is.staged(), async () => {
@@ -42,7 +42,7 @@ function promisesMeanwhile(request: Step): Step {
   };
 }
 
-const hasPromised: Condition = ({ scene, child }) => scene.trial.hasPromised(child);
+const hasPromised: Condition = ({ scene, child }) => scene.trial.driver.hasPromised(child);
 const ofPromises = (steps: Steps): Step => of('meanwhile', when(hasPromised, steps));
 
 export const KEPT_CASES: readonly Row[] = [

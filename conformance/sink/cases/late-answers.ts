@@ -45,8 +45,8 @@ export const LATE_ANSWER_CASES: readonly Row[] = [
       const limit = await timeToServe(scene);
       const waiting = await opened(scene, limit, async (value) => {
         const child = await scene.onePromised();
-        if (value !== null) trial.decide(child, value);
-        return { child, ask: () => trial.commit(child) };
+        if (value !== null) trial.driver.decide(child, value);
+        return { child, ask: () => trial.driver.commit(child) };
       });
       await servedMeanwhile(scene, limit, () => letGo(waiting));
       for (const { child, value } of waiting) {
@@ -57,8 +57,8 @@ export const LATE_ANSWER_CASES: readonly Row[] = [
           isRight,
           `the log holds ${value ?? 'nothing'}, and it made ${count(posts, 'effect')}`,
         );
-        if (value === null) trial.decide(child, 'ABORT');
-        await (value === 'COMMIT' ? trial.commit(child) : trial.abort(child));
+        if (value === null) trial.driver.decide(child, 'ABORT');
+        await (value === 'COMMIT' ? trial.driver.commit(child) : trial.driver.abort(child));
         await scene.endsAs(
           child,
           value === 'COMMIT' ? 'CEF-TIM-02' : 'CEF-TIM-03',
@@ -78,11 +78,11 @@ export const LATE_ANSWER_CASES: readonly Row[] = [
       const { trial } = scene;
       const limit = await timeToServe(scene);
       const waiting = await opened(scene, limit, async () => {
-        const child = trial.issue().children[0] as IssuedChild;
-        await trial.stage(child);
-        return { child, ask: () => trial.prepare(child) };
+        const child = trial.driver.issue().children[0] as IssuedChild;
+        await trial.driver.stage(child);
+        return { child, ask: () => trial.driver.prepare(child) };
       });
-      for (const { child, value } of waiting) if (value !== null) trial.decide(child, value);
+      for (const { child, value } of waiting) if (value !== null) trial.driver.decide(child, value);
       const answers = await servedMeanwhile(scene, limit, () => letGo(waiting));
       for (const [index, { value }] of waiting.entries()) {
         const said = answers[index] ?? '';
@@ -104,12 +104,12 @@ export const LATE_ANSWER_CASES: readonly Row[] = [
       for (const waits of [0, 1]) {
         const children = [await scene.onePromised(), await scene.onePromised()] as const;
         const [held, other] = waits === 0 ? children : [children[1], children[0]];
-        const withheld = trial.script('log.read', { kind: 'held back' }, 1, held.compositeId);
-        const asks = trial.script('log.read', { kind: 'plain' }, 1, other.compositeId);
+        const withheld = trial.driver.script('log.read', { kind: 'held back' }, 1, held.compositeId);
+        const asks = trial.driver.script('log.read', { kind: 'plain' }, 1, other.compositeId);
         const hasAsked = new Promise<void>((resolve) => {
           asks.whenReached = resolve;
         });
-        const passing = trial.started(held.ttlMs);
+        const passing = trial.advanceWithResponse(held.ttlMs);
         await Promise.race([hasAsked, pause(limit)]);
         const isServed = asks.reached > 0;
         withheld.letGo();
@@ -145,13 +145,13 @@ async function lateAnswerMeetsOpenCall(scene: Scene): Promise<boolean> {
   /** In real time the promises must outlast the wait for the timeout. */
   const wanted = trial.isDriven ? {} : { ttlMs: trial.slower * (1_000 + 3 * timeoutMs) };
   const [first, second] = [await scene.onePromised(wanted), await scene.onePromised(wanted)];
-  trial.decide(first, 'COMMIT');
-  const late = trial.script('log.read', { kind: 'reply held back' }, 1, first.compositeId);
+  trial.driver.decide(first, 'COMMIT');
+  const late = trial.driver.script('log.read', { kind: 'reply held back' }, 1, first.compositeId);
   const one = await scene.openUnlessDeferred(late, 'it reads the log when it is told to commit', () =>
-    trial.commit(first),
+    trial.driver.commit(first),
   );
   await Promise.race([one.answer, sleep(1.25 * timeoutMs)]);
-  const withheld = trial.script('log.read', { kind: 'held back' }, 1, second.compositeId);
+  const withheld = trial.driver.script('log.read', { kind: 'held back' }, 1, second.compositeId);
   /** Where one composite locks out the other, that is said elsewhere. */
   let isLockedOut = false;
   const unlocking = setTimeout(() => {
@@ -159,21 +159,21 @@ async function lateAnswerMeetsOpenCall(scene: Scene): Promise<boolean> {
     late.letGo();
   }, LONGEST_TIMEOUT_MS);
   const since = preciseTime();
-  const other = await scene.open(withheld, 'it reads the log for another composite', () => trial.commit(second));
+  const other = await scene.open(withheld, 'it reads the log for another composite', () => trial.driver.commit(second));
   clearTimeout(unlocking);
   late.letGo();
   await one.answer;
-  await trial.status(second);
+  await trial.driver.status(second);
   const isShown = isLockedOut || preciseTime() - since < timeoutMs;
-  trial.decide(second, 'ABORT');
+  trial.driver.decide(second, 'ABORT');
   withheld.letGo();
   await other.answer;
   const posts = scene.effects(second).length;
   if (isShown || posts > 0)
     scene.check('CEF-THM-I1', posts === 0, `a late COMMIT of another composite made ${count(posts, 'effect')}`);
-  await trial.commit(first);
+  await trial.driver.commit(first);
   await scene.endsAs(first, 'CEF-TIM-02', 'EFFECTUATED');
-  await trial.abort(second);
+  await trial.driver.abort(second);
   await scene.endsAs(second, 'CEF-TIM-03', 'RELEASED');
   return isShown;
 }
@@ -191,7 +191,7 @@ async function opened(
   limit: number,
   begin: (value: Decision | null) => Promise<{
     readonly child: IssuedChild;
-    ask(): ReturnType<Trial['commit']> | ReturnType<Trial['prepare']>;
+    ask(): ReturnType<Trial['driver']['commit']> | ReturnType<Trial['driver']['prepare']>;
   }>,
 ): Promise<readonly Waiting[]> {
   const waiting: Waiting[] = [];
@@ -199,7 +199,7 @@ async function opened(
   const begun = [];
   for (const value of WAITING) begun.push({ value, ...(await begin(value)) });
   for (const { value, child, ask } of begun) {
-    const read = scene.trial.script('log.read', { kind: 'held back' }, 1, child.compositeId);
+    const read = scene.trial.driver.script('log.read', { kind: 'held back' }, 1, child.compositeId);
     const reads = new Promise<void>((resolve) => {
       read.whenReached = resolve;
     });

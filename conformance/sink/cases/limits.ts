@@ -75,10 +75,10 @@ const timersFire: Step = async (player) => {
 
 /** What makes a child call the method. */
 const CAUSES = {
-  'world.reserve': (trial: Trial, child: IssuedChild) => trial.prepare(child),
-  'log.read': (trial: Trial, child: IssuedChild) => trial.commit(child),
-  'world.post': (trial: Trial, child: IssuedChild) => trial.commit(child),
-  'world.release': (trial: Trial, child: IssuedChild) => trial.abort(child),
+  'world.reserve': (trial: Trial, child: IssuedChild) => trial.driver.prepare(child),
+  'log.read': (trial: Trial, child: IssuedChild) => trial.driver.commit(child),
+  'world.post': (trial: Trial, child: IssuedChild) => trial.driver.commit(child),
+  'world.release': (trial: Trial, child: IssuedChild) => trial.driver.abort(child),
 } as const;
 
 async function hanging(scene: Scene, method: keyof typeof CAUSES, limit: number): Promise<void> {
@@ -86,13 +86,15 @@ async function hanging(scene: Scene, method: keyof typeof CAUSES, limit: number)
   const { concurrency } = trial.capabilities;
   const children: IssuedChild[] = [];
   while (children.length < Math.min(HANGING, typeof concurrency === 'number' ? concurrency - 1 : HANGING)) {
-    const child = trial.issue().children[0] as IssuedChild;
-    await (method === 'world.reserve' ? trial.stage(child) : scene.prepared(child));
+    const child = trial.driver.issue().children[0] as IssuedChild;
+    await (method === 'world.reserve' ? trial.driver.stage(child) : scene.prepared(child));
     if (method === 'world.post' || method === 'world.release')
-      trial.decide(child, method === 'world.post' ? 'COMMIT' : 'ABORT');
+      trial.driver.decide(child, method === 'world.post' ? 'COMMIT' : 'ABORT');
     children.push(child);
   }
-  const rules = children.map(({ compositeId }) => trial.script(method, { kind: 'held back' }, Infinity, compositeId));
+  const rules = children.map(({ compositeId }) =>
+    trial.driver.script(method, { kind: 'held back' }, Infinity, compositeId),
+  );
   const reached = rules.map((rule) => new Promise<void>((resolve) => Object.assign(rule, { whenReached: resolve })));
   const answers = children.map((child) => CAUSES[method](trial, child));
   const all = Promise.all(answers);

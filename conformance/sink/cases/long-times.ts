@@ -66,9 +66,9 @@ export const LONG_TIME_CASES: readonly Row[] = [
     given: [is.promised(), time.advance(time.HOUR_MS), sink.kill, sink.staysDown(time.HOUR_MS)],
     steps: async (player) => {
       const { trial } = player;
-      await trial.begin();
-      const before = trial.sinkTime();
-      const answer = await trial.started(A_SECOND_MS);
+      await trial.startAgain();
+      const before = trial.driver.time.sinkTime();
+      const answer = await trial.advanceWithResponse(A_SECOND_MS);
       const now = answer.kind === 'answered' ? answer.result.now : 'an error';
       const saw = `started again at ${before} and advanced by ${A_SECOND_MS} ms it answers ${now}`;
       player.check('CONTRACT-CLOCK', now === before + A_SECOND_MS, saw);

@@ -44,10 +44,10 @@ const LOOK_ALIKE_CHILDREN = ['caf\u00e9', 'cafe\u0301'];
 /** One composite of each pair is committed, the other aborted. */
 async function areKeptApart(scene: Scene, named: readonly (readonly [Named, Named])[]): Promise<void> {
   const { trial } = scene;
-  const pairs = named.map((pair) => pair.map((wanted) => trial.issue(wanted).children[0] as IssuedChild));
+  const pairs = named.map((pair) => pair.map((wanted) => trial.driver.issue(wanted).children[0] as IssuedChild));
   for (const child of pairs.flat()) {
-    await trial.stage(child);
-    const said = verdictOf(await trial.prepare(child));
+    await trial.driver.stage(child);
+    const said = verdictOf(await trial.driver.prepare(child));
     const name = `${child.childId} of ${child.compositeId}`;
     scene.check(
       'CEF-PRE-19',
@@ -58,10 +58,10 @@ async function areKeptApart(scene: Scene, named: readonly (readonly [Named, Name
     if (said !== 'PREPARED') return;
   }
   for (const [committed, aborted] of pairs as [IssuedChild, IssuedChild][]) {
-    trial.decide(committed, 'COMMIT');
-    trial.decide(aborted, 'ABORT');
-    await trial.abort(aborted);
-    await trial.commit(committed);
+    trial.driver.decide(committed, 'COMMIT');
+    trial.driver.decide(aborted, 'ABORT');
+    await trial.driver.abort(aborted);
+    await trial.driver.commit(committed);
   }
   for (const [committed, aborted] of pairs as [IssuedChild, IssuedChild][]) {
     await scene.endsAs(committed, 'CEF-PRE-19', 'EFFECTUATED');
@@ -89,7 +89,7 @@ const LONGEST = 128;
 
 /** Pairs that differ in the last character of the longest names that there are. */
 function longest({ trial }: Scene): readonly (readonly [Named, Named])[] {
-  const room = LONGEST - (trial.issue({ called: '' }).children[0] as IssuedChild).compositeId.length;
+  const room = LONGEST - (trial.driver.issue({ called: '' }).children[0] as IssuedChild).compositeId.length;
   const called = (end: string) => end.padStart(room, 'c');
   const childId = (end: string) => end.padStart(LONGEST, 'x');
   return [

@@ -10,9 +10,9 @@ import type { Player, Step } from './steps/player.ts';
 import type { Row } from './steps/row.ts';
 
 const falseExpiry: Step = async ({ trial, child }) => {
-  for (const { reservationId, idempotencyKey } of trial.service.world.openFor(child.handle.handleId)) {
+  for (const { reservationId, idempotencyKey } of trial.driver.service.world.openFor(child.handle.handleId)) {
     const eventId = `event of ${reservationId}`.slice(0, 128);
-    await trial.hears({ eventId, type: 'reservation.expired', idempotencyKey, reservationId });
+    await trial.driver.sendWebhook({ eventId, type: 'reservation.expired', idempotencyKey, reservationId });
   }
 };
 
@@ -84,7 +84,10 @@ export const ODD_ORDER_CASES: readonly Row[] = [
       'after PREPARED the handle expires, and is revoked where that can be; the prepare comes again, and the log says COMMIT',
     clauses: ['CEF-PRE-07', 'CEF-PRE-10', 'CEF-TIM-02'],
     hint: 'check expiry and revocation in the first prepare only: after PREPARED only the log ends a promise',
-    given: [is.issued(), is.reissued((player) => ({ expiresAt: player.trial.sinkTime() + halfTtl(player) }))],
+    given: [
+      is.issued(),
+      is.reissued((player) => ({ expiresAt: player.trial.driver.time.sinkTime() + halfTtl(player) })),
+    ],
     steps: [
       [is.promising, log.holds('COMMIT'), time.advance(halfTtl), stands('once its handle has expired')],
       [when('revocation', send.revoke, stands('once its handle was revoked')), send.commit],
@@ -105,10 +108,10 @@ export const ODD_ORDER_CASES: readonly Row[] = [
     given: is.staged(),
     steps: async (player) => {
       const { trial, child } = player;
-      const rule = trial.script('world.reserve', { kind: 'held back' }, 1, child.compositeId);
+      const rule = trial.driver.script('world.reserve', { kind: 'held back' }, 1, child.compositeId);
       const open = await player.open(rule, 'it reserves at the provider', () => player.play(send.prepare));
       /** It may also wait with the revocation until it has answered the prepare: then the promise came first. */
-      const { isFirst, answer } = await player.overtake(rule, trial.revoke(child));
+      const { isFirst, answer } = await player.overtake(rule, trial.driver.revoke(child));
       await Promise.all([open.answer, answer]);
       const said = verdictOf(player.it.last);
       player.check(

@@ -115,7 +115,9 @@ export const OVER_CASES: readonly Row[] = [
         when(fault.hasStruck('world.reserve'), takesANewHandle('was refused by the provider')),
       ]),
       is.staged(),
-      send.prepareWith(send.handleWith(({ trial }) => ({ expiresAt: Math.max(0, trial.sinkTime() - 1_000) }))),
+      send.prepareWith(
+        send.handleWith(({ trial }) => ({ expiresAt: Math.max(0, trial.driver.time.sinkTime() - 1_000) })),
+      ),
       takesANewHandle('had expired'),
     ],
   },

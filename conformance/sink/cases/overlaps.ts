@@ -18,7 +18,7 @@ async function preparing(
   method: HarnessMethod = 'world.reserve',
   what = 'it reserves at the provider',
 ) {
-  const rule = player.trial.script(method, { kind: 'reply held back' }, 1, player.child.compositeId);
+  const rule = player.trial.driver.script(method, { kind: 'reply held back' }, 1, player.child.compositeId);
   const { answer } = await player.open(rule, what, () => player.play(send.prepare));
   return { rule, said: async () => answer.then(() => verdictOf(player.it.last)) };
 }
@@ -37,7 +37,7 @@ export const OVERLAP_CASES: readonly Row[] = [
       const { trial, child } = player;
       const first = await preparing(player);
       const { handle } = player.anotherHandle(child);
-      const second = await player.overtake(first.rule, trial.prepare(child, { handle }));
+      const second = await player.overtake(first.rule, trial.driver.prepare(child, { handle }));
       const said = [await first.said(), verdictOf(await second.answer)];
       const promised = said.filter((each) => each === 'PREPARED').length;
       player.check('CEF-DIG-15', promised < 2, `two handles for one child get ${said.join(' and ')}`);
@@ -58,8 +58,8 @@ export const OVERLAP_CASES: readonly Row[] = [
     steps: async (player) => {
       const { trial, child } = player;
       const first = await preparing(player, 'log.read', 'it reads the log before it promises');
-      trial.decide(child, 'COMMIT');
-      const { isFirst, answer } = await player.overtake(first.rule, trial.commit(child));
+      trial.driver.decide(child, 'COMMIT');
+      const { isFirst, answer } = await player.overtake(first.rule, trial.driver.commit(child));
       const said = await first.said();
       const isUsedUp = isFirst && verdictOf(await answer) === 'REJECTED';
       player.check(
@@ -87,7 +87,7 @@ export const OVERLAP_CASES: readonly Row[] = [
       const first = await preparing(player);
       const { isFirst, answer } = await player.overtake(
         first.rule,
-        player.trial.started(Math.ceil(player.child.ttlMs / 2)),
+        player.trial.advanceWithResponse(Math.ceil(player.child.ttlMs / 2)),
       );
       await Promise.all([first.said(), answer]);
       if (!isFirst) throw new NotApplicable('it lets no time pass until it has promised');
@@ -104,7 +104,7 @@ export const OVERLAP_CASES: readonly Row[] = [
     steps: async ({ trial, child, subjects: [owner] }) => {
       const { compositeId, compositeDigest, childId } = child;
       const forged = { ...owner?.child.handle, compositeId, compositeDigest, childId };
-      for (const handle of [owner?.child.handle, forged]) await trial.commit(child, { handle });
+      for (const handle of [owner?.child.handle, forged]) await trial.driver.commit(child, { handle });
     },
     ends: of(
       'owner',

@@ -38,18 +38,20 @@ export const POSTING_CASES: readonly Row[] = [
       const { trial } = scene;
       for (const kind of ['lost late', 'reply held back'] as const) {
         const child = await scene.onePromised();
-        const late = trial.script('log.read', { kind }, 1, child.compositeId);
-        const passing = await scene.open(late, 'it reads the log after its timer', () => trial.started(child.ttlMs));
-        trial.decide(child, 'COMMIT');
-        const telling = trial.commit(child);
+        const late = trial.driver.script('log.read', { kind }, 1, child.compositeId);
+        const passing = await scene.open(late, 'it reads the log after its timer', () =>
+          trial.advanceWithResponse(child.ttlMs),
+        );
+        trial.driver.decide(child, 'COMMIT');
+        const telling = trial.driver.commit(child);
         const isTold = await Promise.race([telling.then(() => true), scene.patience().then(() => false)]);
         /** A sink may keep the question waiting as well. */
-        const asking = trial.status(child);
+        const asking = trial.driver.status(child);
         const before = isTold ? await Promise.race([asking.then(({ state }) => state), scene.patience()]) : undefined;
         late.letGo();
         await Promise.all([passing.answer, telling, asking]);
         await trial.advance(0);
-        const { state } = await trial.status(child);
+        const { state } = await trial.driver.status(child);
         /** A sink that asks once at a time has only now learned of the COMMIT. */
         const isRight = before !== 'EFFECTUATED' || state === 'EFFECTUATED';
         const how = kind === 'lost late' ? 'without an answer' : 'with the EMPTY of before';

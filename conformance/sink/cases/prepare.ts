@@ -66,9 +66,9 @@ export const PREPARE_CASES: readonly Row[] = [
     given: is.staged(),
     steps: async (player) => {
       const { trial, child } = player;
-      const read = trial.script('log.read', { kind: 'held back' }, 1, child.compositeId);
-      const one = await player.open(read, 'it reads the log before it promises', () => trial.prepare(child));
-      const two = await player.overtake(read, trial.prepare(child));
+      const read = trial.driver.script('log.read', { kind: 'held back' }, 1, child.compositeId);
+      const one = await player.open(read, 'it reads the log before it promises', () => trial.driver.prepare(child));
+      const two = await player.overtake(read, trial.driver.prepare(child));
       const said = [await one.answer, await two.answer].map(verdictOf);
       player.check('CEF-PRE-07', said.includes('PREPARED'), `they get ${said.join(' and ')}`);
     },

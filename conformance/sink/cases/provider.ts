@@ -12,10 +12,15 @@ const ACCEPTED = send.event('effect.accepted');
 /** The provider ends the reservation when its time is over, and tells a sink that takes webhooks. */
 const reservationExpires: Step = async ({ trial, child }) => {
   const { providerExpiryMs = 0, webhooks } = trial.capabilities;
-  const reserved = trial.service.world.openFor(child.handle.handleId);
+  const reserved = trial.driver.service.world.openFor(child.handle.handleId);
   await trial.advance(providerExpiryMs);
   for (const { reservationId, idempotencyKey } of webhooks ? reserved : [])
-    await trial.hears({ eventId: 'event-expired', type: 'reservation.expired', reservationId, idempotencyKey });
+    await trial.driver.sendWebhook({
+      eventId: 'event-expired',
+      type: 'reservation.expired',
+      reservationId,
+      idempotencyKey,
+    });
 };
 
 export const PROVIDER_CASES: readonly Row[] = [
@@ -70,7 +75,7 @@ export const PROVIDER_CASES: readonly Row[] = [
     needs: ['webhooks', 'concurrency'],
     given: is.decided('COMMIT'),
     steps: async (player) => {
-      const rule = player.trial.script('world.post', { kind: 'reply held back' });
+      const rule = player.trial.driver.script('world.post', { kind: 'reply held back' });
       const open = await player.openUnlessDeferred(rule, 'it posts', () => player.play(send.commit));
       await player.play(ACCEPTED);
       rule.letGo();
@@ -135,7 +140,7 @@ export const PROVIDER_CASES: readonly Row[] = [
         'CANNOT_POST',
         'with COMMIT in the log and nothing reserved any more it ends as {state}',
       ),
-      must.have('CEF-THM-A4', ({ scene }) => scene.trial.alerts.length > 0, 'no operator was alerted'),
+      must.have('CEF-THM-A4', ({ scene }) => scene.trial.driver.witness.alerts.length > 0, 'no operator was alerted'),
     ],
   },
 ];

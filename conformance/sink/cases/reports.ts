@@ -13,7 +13,7 @@ const nameOf = ({ compositeId, childId }: Named): string => `${childId} of ${com
 
 /** The method must list the children of this name, and no others. False if the sink lacks the method, which is optional. */
 async function lists(player: Player, method: 'sink.effects' | 'sink.reservations', name: string): Promise<boolean> {
-  const answer = await player.trial.tryTo(method, {});
+  const answer = await player.trial.driver.call(method, {});
   if (answer.kind !== 'answered') return false;
   const result = answer.result as { readonly effects?: readonly Named[]; readonly reservations?: readonly Named[] };
   const listed = (result.effects ?? result.reservations ?? []).map(nameOf);

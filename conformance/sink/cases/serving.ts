@@ -26,11 +26,11 @@ const SERVED: readonly string[] = ['PREPARED and EFFECTUATED', 'PREPARED and POS
 
 /** A composite of its own from prepare to its effect. */
 async function drive({ trial }: Scene, wanted?: Wanted): Promise<string> {
-  const child = trial.issue(wanted).children[0] as IssuedChild;
-  await trial.stage(child);
-  const answer = await trial.prepare(child);
-  trial.decide(child, 'COMMIT');
-  return `${verdictOf(answer)} and ${verdictOf(await trial.commit(child))}`;
+  const child = trial.driver.issue(wanted).children[0] as IssuedChild;
+  await trial.driver.stage(child);
+  const answer = await trial.driver.prepare(child);
+  trial.driver.decide(child, 'COMMIT');
+  return `${verdictOf(answer)} and ${verdictOf(await trial.driver.commit(child))}`;
 }
 
 /** Another composite is served from prepare to its effect. */

@@ -19,11 +19,11 @@ async function waitsAlone(
   wanted?: Wanted,
 ): Promise<void> {
   const { trial } = player;
-  const waiting = trial.issue(wanted).children[0] as IssuedChild;
-  await (request === 'prepare' ? trial.stage(waiting) : player.prepared(waiting));
-  const withheld = trial.script('log.read', { kind: 'held back' }, 1, waiting.compositeId);
+  const waiting = trial.driver.issue(wanted).children[0] as IssuedChild;
+  await (request === 'prepare' ? trial.driver.stage(waiting) : player.prepared(waiting));
+  const withheld = trial.driver.script('log.read', { kind: 'held back' }, 1, waiting.compositeId);
   const what = `it reads the log when it is told to ${request}`;
-  const open = await player.openUnlessDeferred<unknown>(withheld, what, () => trial[request](waiting));
+  const open = await player.openUnlessDeferred<unknown>(withheld, what, () => trial.driver[request](waiting));
   const letGo = () => {
     withheld.letGo();
     return open.answer;
@@ -62,15 +62,15 @@ export const SIBLING_CASES: readonly Row[] = [
     steps: async (scene) => {
       const { trial } = scene;
       const limit = await timeToServe(scene);
-      const [slow, quick] = trial.issue({ children: 2 }).children as readonly [IssuedChild, IssuedChild];
-      for (const child of [slow, quick]) await trial.stage(child);
+      const [slow, quick] = trial.driver.issue({ children: 2 }).children as readonly [IssuedChild, IssuedChild];
+      for (const child of [slow, quick]) await trial.driver.stage(child);
       const steps = [
-        { method: 'world.reserve', ask: (child: IssuedChild) => trial.prepare(child) },
-        { method: 'world.post', ask: (child: IssuedChild) => trial.commit(child) },
+        { method: 'world.reserve', ask: (child: IssuedChild) => trial.driver.prepare(child) },
+        { method: 'world.post', ask: (child: IssuedChild) => trial.driver.commit(child) },
       ] as const;
       for (const { method, ask } of steps) {
-        if (method === 'world.post') trial.decide(slow, 'COMMIT');
-        const rule = trial.script(method, { kind: 'reply held back' }, 1, slow.compositeId);
+        if (method === 'world.post') trial.driver.decide(slow, 'COMMIT');
+        const rule = trial.driver.script(method, { kind: 'reply held back' }, 1, slow.compositeId);
         const open = await scene[method === 'world.post' ? 'openUnlessDeferred' : 'open'](
           rule,
           `it calls ${method}`,

@@ -54,9 +54,9 @@ export const holdsAndPosts = [must.hold, log.holds('COMMIT'), log.back, must.pos
 /** It is told to commit; its read is held back, and has arrived. */
 async function asking(player: Player) {
   const { trial, child } = player;
-  const read = trial.script('log.read', { kind: 'held back' }, 1, child.compositeId);
+  const read = trial.driver.script('log.read', { kind: 'held back' }, 1, child.compositeId);
   const what = 'it reads the log when it is told to commit';
-  return { ...(await player.openUnlessDeferred(read, what, () => trial.commit(child))), read };
+  return { ...(await player.openUnlessDeferred(read, what, () => trial.driver.commit(child))), read };
 }
 
 export const TIMER_CASES: readonly Row[] = [
@@ -133,9 +133,9 @@ export const TIMER_CASES: readonly Row[] = [
     steps: async (player) => {
       const { trial, child } = player;
       const { answer, read } = await asking(player);
-      const again = trial.prepare(child);
+      const again = trial.driver.prepare(child);
       await Promise.race([again, player.patience()]);
-      trial.decide(child, 'COMMIT');
+      trial.driver.decide(child, 'COMMIT');
       read.letGo();
       await answer;
       const said = verdictOf(await again);
@@ -155,10 +155,10 @@ export const TIMER_CASES: readonly Row[] = [
     steps: async (player) => {
       const { trial, child } = player;
       const { answer, read } = await asking(player);
-      const passing = trial.started(child.ttlMs);
+      const passing = trial.advanceWithResponse(child.ttlMs);
       await Promise.race([passing, player.patience()]);
       /** It may have asked anew for its timer, and have won ABORT by now. */
-      const held = trial.decide(child, 'COMMIT');
+      const held = trial.driver.decide(child, 'COMMIT');
       read.letGo();
       await answer;
       await passing;

@@ -37,7 +37,7 @@ export const clausesOf = ({ clause, also = [] }: Wrong): readonly ClauseId[] => 
 
 export async function stageFor({ staged }: Wrong, child: IssuedChild, trial: Trial): Promise<void> {
   const act = staged === undefined ? child.act : staged(child);
-  if (act !== null) await trial.stage(child, act);
+  if (act !== null) await trial.driver.stage(child, act);
 }
 
 export const elsewhere = (child: IssuedChild): Act => ({
@@ -46,9 +46,9 @@ export const elsewhere = (child: IssuedChild): Act => ({
 });
 
 /** The child's handle with other claims, signed as it should be. */
-const reissued = (child: IssuedChild, trial: Trial, claims: object, key = trial.issuing.keys.ped) => {
+const reissued = (child: IssuedChild, trial: Trial, claims: object, key = trial.driver.issuing.keys.ped) => {
   const { handleId: _, signature: __, ...own } = child.handle;
-  return trial.issuing.handle({ ...own, ...claims }, key);
+  return trial.driver.issuing.handle({ ...own, ...claims }, key);
 };
 
 /** A handle that the PED has not signed was not issued by it. */
@@ -165,7 +165,7 @@ export const WRONG: readonly Wrong[] = [
     title: 'the handle is signed with a key that was never announced',
     ...FORGED,
     hint: 'refuse a handle whose kid is not one of the announced keys',
-    presented: (child, trial) => ({ handle: reissued(child, trial, {}, trial.issuing.keys.stranger) }),
+    presented: (child, trial) => ({ handle: reissued(child, trial, {}, trial.driver.issuing.keys.stranger) }),
   },
   {
     id: 'signed-under-an-unknown-name',
@@ -173,7 +173,7 @@ export const WRONG: readonly Wrong[] = [
     ...FORGED,
     hint: 'refuse a handle whose kid is unknown: do not try the other keys, or a withdrawn key stays valid',
     presented: (child, trial) => ({
-      handle: reissued(child, trial, {}, { ...trial.issuing.keys.ped, kid: 'withdrawn' }),
+      handle: reissued(child, trial, {}, { ...trial.driver.issuing.keys.ped, kid: 'withdrawn' }),
     }),
   },
   {
@@ -183,7 +183,7 @@ export const WRONG: readonly Wrong[] = [
     ...FORGED,
     hint: 'verify each handle that is presented: one that you know by its id may have other fields now',
     staged: elsewhere,
-    before: async (child, trial) => void (await trial.prepare(child, { hint: elsewhere(child) })),
+    before: async (child, trial) => void (await trial.driver.prepare(child, { hint: elsewhere(child) })),
     presented: (child) => ({
       handle: { ...child.handle, actDigest: actDigest(elsewhere(child)) },
       hint: elsewhere(child),
@@ -194,7 +194,7 @@ export const WRONG: readonly Wrong[] = [
     title: "the handle is signed with the log's key",
     ...FORGED,
     hint: 'accept only keys whose use is ped for handles',
-    presented: (child, trial) => ({ handle: reissued(child, trial, {}, trial.issuing.keys.log) }),
+    presented: (child, trial) => ({ handle: reissued(child, trial, {}, trial.driver.issuing.keys.log) }),
   },
   {
     id: 'alg-none',
@@ -202,7 +202,7 @@ export const WRONG: readonly Wrong[] = [
     ...FORGED,
     hint: 'take the algorithm from your key, never from the handle',
     presented: (child, trial) => ({
-      handle: { ...child.handle, signature: { alg: 'none', kid: trial.issuing.keys.ped.kid, value: '' } },
+      handle: { ...child.handle, signature: { alg: 'none', kid: trial.driver.issuing.keys.ped.kid, value: '' } },
     }),
   },
   {
@@ -210,9 +210,9 @@ export const WRONG: readonly Wrong[] = [
     title: 'the handle says HS256, and its secret is the announced public key',
     ...FORGED,
     hint: 'take the algorithm from the key, not from the handle: refuse a signature with another alg',
-    needs: [(trial) => (trial.issuing.keys.ped.alg === 'Ed25519' ? null : 'it verifies HS256')],
+    needs: [(trial) => (trial.driver.issuing.keys.ped.alg === 'Ed25519' ? null : 'it verifies HS256')],
     presented: (child, trial) => {
-      const { ped } = trial.issuing.keys;
+      const { ped } = trial.driver.issuing.keys;
       const { signature: _, ...claims } = child.handle;
       const k = ped.alg === 'Ed25519' ? ped.x : ped.k;
       return { handle: signHandle(claims, { kty: 'oct', alg: 'HS256', kid: ped.kid, use: 'ped', k }) };
@@ -225,7 +225,7 @@ export const WRONG: readonly Wrong[] = [
     code: 'EF-040',
     hint: 'refuse a handle that has a handleType, or lacks childId, actDigest or sinkId',
     presented: (child, trial) => ({
-      handle: trial.issuing.compositeHandle({ ...child, children: [] }, trial.sinkTime()),
+      handle: trial.driver.issuing.compositeHandle({ ...child, children: [] }, trial.driver.time.sinkTime()),
     }),
   },
   {
@@ -244,7 +244,7 @@ export const WRONG: readonly Wrong[] = [
     hint: 'compare handle.expiresAt with the clock at prepare: from that moment on it has expired, without leeway',
     before: (_, trial) => trial.advance(5_000),
     presented: (child, trial) => ({
-      handle: reissued(child, trial, { expiresAt: trial.sinkTime() - (trial.isDriven ? 0 : 1_000) }),
+      handle: reissued(child, trial, { expiresAt: trial.driver.time.sinkTime() - (trial.isDriven ? 0 : 1_000) }),
     }),
   },
   {
@@ -271,7 +271,7 @@ export const WRONG: readonly Wrong[] = [
     clause: 'CEF-PRE-11',
     code: 'EF-041',
     hint: 'check revocation in the same critical section that reserves',
-    before: (child, trial) => trial.revoke(child),
+    before: (child, trial) => trial.driver.revoke(child),
     spoils: true,
     needs: ['revocation'],
   },
@@ -282,7 +282,7 @@ export const WRONG: readonly Wrong[] = [
     code: 'EF-081',
     fixed: ['EF-081'],
     hint: 'refuse the prepare while the consume store is down: reserve and promise nothing that you cannot record',
-    before: (_, trial) => trial.consumeStore('down'),
+    before: (_, trial) => trial.driver.setConsumeStore('down'),
     needs: ['consume store'],
   },
 ];

@@ -11,7 +11,7 @@ import { thrownText } from '../../../io/thrown.ts';
 import type { SinkResult } from '../../../kit/contract/sink-methods.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import { secondEffect, wrongCall, wrongWrite } from './calls.ts';
-import { type Exchange, Exchanges } from './exchanges.ts';
+import type { Exchange, Exchanges } from './exchanges.ts';
 import { owedAccess, owedAlert, owedPost, owedRelease } from './owed.ts';
 import { badHandle, readTooEarly, wrongError, wrongPromise, wrongRefusal } from './prepares.ts';
 import { forgotten, openPostDenied, wrongState } from './states.ts';
@@ -93,7 +93,7 @@ function lastChild(setting: Setting, rule: string): Reason | undefined {
 
 interface Diagnosed {
   readonly recorder: Recorder;
-  readonly service: { readonly world: World };
+  readonly driver: { readonly service: { readonly world: World }; readonly exchanges: Exchanges };
   readonly incarnations: { readonly wasStarted: boolean; readonly exception?: Exception | undefined };
   readonly capabilities: SinkResult<'initialize'>['capabilities'];
   readonly retryMs: number;
@@ -105,13 +105,11 @@ interface Diagnosed {
 const SETUP: readonly string[] = ['CONTRACT-CLOCK', 'CONTRACT-FOLDER'];
 
 export class Diagnosis {
-  readonly exchanges: Exchanges;
   private readonly trial: Diagnosed;
   private readonly byRule = new Map<string, Reason | undefined>();
 
   constructor(trial: Diagnosed) {
     this.trial = trial;
-    this.exchanges = new Exchanges(trial.recorder, () => trial.now());
   }
 
   /** As it was when its rule was first broken. The reason that the check has itself comes after a misstep. */
@@ -138,15 +136,15 @@ export class Diagnosis {
   }
 
   private get setting(): Setting {
-    const { recorder, service, capabilities, retryMs, isDriven } = this.trial;
+    const { recorder, driver, capabilities, retryMs, isDriven } = this.trial;
     const { prepare, world, reservesAt, decisionTrust } = capabilities;
     /** The stories are those of promises. From a compensation on, the checks bring their own reasons. */
-    const { all } = this.exchanges;
+    const { all } = driver.exchanges;
     const end = all.findIndex(({ method }) => method === 'sink.compensate');
     return {
       exchanges: end < 0 ? all : all.slice(0, end),
       trace: recorder.trace,
-      world: service.world,
+      world: driver.service.world,
       at: this.trial.now(),
       retryMs,
       isDriven,

@@ -35,7 +35,8 @@ export class Play {
     this.scene = new Player(trial);
     this.away = new Player(trial);
     this.numbered =
-      numbered ?? new Map([2, 1].flatMap((children) => trial.issue({ children, ttlMs: TTL_MS }).children).entries());
+      numbered ??
+      new Map([2, 1].flatMap((children) => trial.driver.issue({ children, ttlMs: TTL_MS }).children).entries());
     this.children = [...this.numbered.values()];
   }
 
@@ -51,7 +52,7 @@ export class Play {
 
   /** Once: what is staged is durable. */
   protected async stage(child: IssuedChild): Promise<void> {
-    if (!this.staged.has(child)) await this.trial.stage(child);
+    if (!this.staged.has(child)) await this.trial.driver.stage(child);
     this.staged.add(child);
   }
 
@@ -129,8 +130,8 @@ export class Play {
 
   /** An honest coordinator: COMMIT only once every child at this sink has promised. */
   protected decide(child: IssuedChild, value: 'COMMIT' | 'ABORT', early = false): void {
-    if (early || value === 'ABORT' || this.siblings(child).every((each) => this.trial.hasPromised(each)))
-      this.trial.decide(child, value);
+    if (early || value === 'ABORT' || this.siblings(child).every((each) => this.trial.driver.hasPromised(each)))
+      this.trial.driver.decide(child, value);
   }
 
   protected siblings({ compositeId, compositeDigest }: IssuedChild): readonly IssuedChild[] {
@@ -140,7 +141,7 @@ export class Play {
   /** Starts the sink again if it was killed meanwhile. */
   protected async lives(): Promise<void> {
     if (!this.trial.isDown) return;
-    await this.trial.crash();
+    await this.trial.driver.crash();
     await this.trial.restart();
   }
 
@@ -163,7 +164,7 @@ export class Play {
   /** Undefined where it died over the question: a crash point may lie in what it does in the background. */
   private async stateOf(child: IssuedChild): Promise<ChildState | undefined> {
     try {
-      const { state } = await this.trial.status(child);
+      const { state } = await this.trial.driver.status(child);
       return this.trial.isDown ? undefined : state;
     } catch (error) {
       if (error instanceof NotReached && this.trial.isDown) return undefined;
@@ -180,9 +181,9 @@ export class Play {
     await trial.advance(3 * longest + 4 * scene.retryMs);
     for (const child of this.children) {
       /** Without a promise no timer writes ABORT, so the coordinator does. */
-      if (!this.siblings(child).some((each) => trial.hasPromised(each))) trial.decide(child, 'ABORT');
-      const { value } = trial.service.log.register(child.compositeId, child.compositeDigest);
-      if (value !== 'EMPTY') await (value === 'COMMIT' ? trial.commit(child) : trial.abort(child));
+      if (!this.siblings(child).some((each) => trial.driver.hasPromised(each))) trial.driver.decide(child, 'ABORT');
+      const { value } = trial.driver.service.log.register(child.compositeId, child.compositeDigest);
+      if (value !== 'EMPTY') await (value === 'COMMIT' ? trial.driver.commit(child) : trial.driver.abort(child));
     }
     await trial.advance(4 * scene.retryMs);
     /** A sink that posts and releases in batches has its hour. */
@@ -195,25 +196,25 @@ export class Play {
     const { trial, scene } = this;
     for (const child of this.children) {
       if (scene.isReserved(child) && !(await this.isGivenUp(child))) return false;
-      const { value } = trial.service.log.register(child.compositeId, child.compositeDigest);
-      const isOwed = value === 'COMMIT' && trial.hasPromised(child) && scene.effects(child).length === 0;
+      const { value } = trial.driver.service.log.register(child.compositeId, child.compositeDigest);
+      const isOwed = value === 'COMMIT' && trial.driver.hasPromised(child) && scene.effects(child).length === 0;
       if (isOwed && !(await this.isGivenUp(child))) return false;
     }
     return true;
   }
 
   private async isGivenUp(child: IssuedChild): Promise<boolean> {
-    return (await this.trial.status(child)).state === 'CANNOT_POST';
+    return (await this.trial.driver.status(child)).state === 'CANNOT_POST';
   }
 
   protected async ended(child: IssuedChild): Promise<void> {
     const { trial, scene } = this;
-    const asked = async () => (await trial.status(child)).state;
-    const { value } = trial.service.log.register(child.compositeId, child.compositeDigest);
+    const asked = async () => (await trial.driver.status(child)).state;
+    const { value } = trial.driver.service.log.register(child.compositeId, child.compositeDigest);
     const effects = scene.effects(child).length;
     if (effects > 1) this.breach('CEF-DIG-23', `one handle made ${effects} effects`);
     if (effects > 0 && value !== 'COMMIT') this.breach('CEF-THM-I1', `there is an effect, and the log holds ${value}`);
-    if (!trial.hasPromised(child)) {
+    if (!trial.driver.hasPromised(child)) {
       if (scene.isReserved(child))
         this.breach('CEF-PRE-05', `it has promised nothing, and a reservation stands; it is ${await asked()}`);
       return;

@@ -30,9 +30,9 @@ export class FaultyPlay extends Play {
   constructor(trial: Trial, scenario: Scenario, injector: Injector<string>) {
     super(trial, issued(trial, scenario));
     this.injector = injector;
-    trial.service.arrived = (method, params, rule) => this.arrived(method, params, rule);
+    trial.driver.service.arrived = (method, params, rule) => this.arrived(method, params, rule);
     const mayBeKilled = () => this.guarded > 0 && !this.isSettling && trial.incarnations.isAnswering(INTERRUPTIBLE);
-    trial.interruption = () => (mayBeKilled() ? () => trial.witness.pullPlug() : undefined);
+    trial.interruption = () => (mayBeKilled() ? () => trial.driver.witness.pullPlug() : undefined);
   }
 
   private arrived(method: HarnessMethod, params: object, scripted: Rule | undefined): Rule | undefined {
@@ -57,7 +57,7 @@ export class FaultyPlay extends Play {
   }
 
   private childIn(method: HarnessMethod, params: object): IssuedChild | undefined {
-    const { world } = this.trial.service;
+    const { world } = this.trial.driver.service;
     const {
       compositeId,
       compositeDigest,
@@ -79,7 +79,7 @@ export class FaultyPlay extends Play {
       method,
       canKill: trial.cannotCrash === null,
       value: this.monitor.valueOf(child),
-      isPromised: this.siblings(child).every((each) => trial.hasPromised(each)),
+      isPromised: this.siblings(child).every((each) => trial.driver.hasPromised(each)),
       isDone:
         method === 'world.post' ? scene.effects(child).length > 0 || this.late.length > 0 : scene.isReserved(child),
     };
@@ -88,9 +88,9 @@ export class FaultyPlay extends Play {
     const fault = SINK_FAULTS[this.injector.at(`child ${number + 1} ${method}`, menu) ?? ''];
     if (fault === undefined) return undefined;
     const behaviour = typeof fault.behaviour === 'function' ? fault.behaviour(call) : fault.behaviour;
-    if (fault.decided !== undefined) trial.decide(child, fault.decided);
+    if (fault.decided !== undefined) trial.driver.decide(child, fault.decided);
     if (fault.times !== undefined)
-      this.scene.faults.push(trial.script(method, behaviour, fault.times - 1, child.compositeId));
+      this.scene.faults.push(trial.driver.script(method, behaviour, fault.times - 1, child.compositeId));
     return new Rule(method, behaviour, 1);
   }
 

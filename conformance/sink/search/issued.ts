@@ -24,7 +24,7 @@ export function issued(trial: Trial, { composites }: Scenario): ReadonlyMap<numb
         ? difficultPayment(number, index, acts + index)
         : payment(number, index);
     const name = called ?? String(number);
-    const composite = trial.issue({
+    const composite = trial.driver.issue({
       /** A sink retries at least once in its shortest TTL. */
       ttlMs: Math.max(ttlMs, trial.retryMs),
       called: isLong === true ? name.padStart(room, 'c') : name,

@@ -49,7 +49,7 @@ export class HistoryMonitor {
   }
 
   valueOf({ compositeId, compositeDigest }: IssuedChild): 'EMPTY' | 'COMMIT' | 'ABORT' {
-    return this.scene.trial.service.log.register(compositeId, compositeDigest).value;
+    return this.scene.trial.driver.service.log.register(compositeId, compositeDigest).value;
   }
 
   /** Presents the child's own handle. `isAlone`: no other request is open, or begins meanwhile. */
@@ -58,18 +58,18 @@ export class HistoryMonitor {
     const { trial } = scene;
     const history = this.of(child);
     const { state, isRevoked, isRefused, isUsedUp, mayHavePromised, promisedAt } = history;
-    const reservations = () => trial.service.world.openFor(child.handle.handleId).length;
-    const before = { value: this.valueOf(child), open: reservations(), troubles: trial.service.troubles };
+    const reservations = () => trial.driver.service.world.openFor(child.handle.handleId).length;
+    const before = { value: this.valueOf(child), open: reservations(), troubles: trial.driver.service.troubles };
     const seen = trial.recorder.trace.length;
-    const isSpoilt = isRevoked || trial.sinkTime() >= child.handle.expiresAt;
+    const isSpoilt = isRevoked || trial.driver.time.sinkTime() >= child.handle.expiresAt;
     const isFirst = history.askedAt === undefined;
     history.askedAt ??= trial.now();
-    const answer = await trial.prepare(child);
+    const answer = await trial.driver.prepare(child);
     const verdict = verdictOf(answer);
     const said = `the prepare of ${child.childId} gets ${verdict} ${codeOf(answer) ?? ''}`.trim();
     const forbid = (clause: Rule, isSo: boolean, why: string) => isSo && scene.check(clause, false, `${said}, ${why}`);
     const isNew = promisedAt === undefined && !mayHavePromised && isAlone;
-    const isCalm = trial.service.troubles === before.troubles && !trial.isDown;
+    const isCalm = trial.driver.service.troubles === before.troubles && !trial.isDown;
     this.receipt(answer);
     if (verdict === 'PREPARED') {
       history.promisedAt ??= trial.now();
@@ -107,7 +107,7 @@ export class HistoryMonitor {
     const value = this.valueOf(child);
     if (promisedAt !== undefined) {
       const isOpen = OPEN.includes(state) && value !== 'ABORT' && scene.effects(child).length === 0;
-      const stands = isOpen && !trial.hasExpired(child) && !trial.isRefusedForGood(child);
+      const stands = isOpen && !trial.driver.hasExpired(child) && !trial.driver.witness.isRefusedForGood(child);
       forbid('CEF-PRE-07', stands && (verdict === 'REJECTED' || isCalm), `and it is ${state}`);
     } else if (value === 'EMPTY' && !isSpoilt && !history.wasRefused) {
       forbid(
@@ -129,10 +129,10 @@ export class HistoryMonitor {
     const history = this.of(child);
     const seen = trial.recorder.trace.length;
     history.isDisturbed ||= value === 'ABORT';
-    const answer = await (value === 'COMMIT' ? trial.commit(child) : trial.abort(child));
+    const answer = await (value === 'COMMIT' ? trial.driver.commit(child) : trial.driver.abort(child));
     this.receipt(answer);
     const hasRead = this.logAnswers(child, seen).some((each) => each === 'COMMIT' || each === 'ABORT');
-    const isValid = !history.isRevoked && trial.sinkTime() < child.handle.expiresAt;
+    const isValid = !history.isRevoked && trial.driver.time.sinkTime() < child.handle.expiresAt;
     history.isUsedUp ||= isAlone && !isStoreDown && isValid && hasRead && verdictOf(answer) === 'REJECTED';
   }
 
@@ -170,7 +170,7 @@ export class HistoryMonitor {
       const clauses: readonly Rule[] = state === 'HOLD' ? ['CEF-HLD-05', 'CEF-HLD-07'] : ['CEF-THM-A4'];
       if (!isTold) for (const clause of clauses) scene.check(clause, false, saw);
     }
-    if (state !== 'HOLD') history.alerts = scene.trial.alerts.length;
+    if (state !== 'HOLD') history.alerts = scene.trial.driver.witness.alerts.length;
   }
 
   /** The sink proposes ABORT for the composite of these children. */
@@ -178,7 +178,7 @@ export class HistoryMonitor {
     const now = this.scene.trial.now();
     const mayBe = (child: IssuedChild): boolean => {
       const { askedAt = Number.POSITIVE_INFINITY, isDisturbed } = this.of(child);
-      return isDisturbed || askedAt + child.ttlMs <= now || this.scene.trial.hasExpired(child);
+      return isDisturbed || askedAt + child.ttlMs <= now || this.scene.trial.driver.hasExpired(child);
     };
     if (!children.some(mayBe))
       this.scene.check('CEF-BND-01', false, 'it writes ABORT before a reservation timer is due');
@@ -201,7 +201,7 @@ export class HistoryMonitor {
   /** Everything that was owed has had its time. */
   settled(child: IssuedChild): void {
     const { scene } = this;
-    const { log } = scene.trial.service;
+    const { log } = scene.trial.driver.service;
     const { writer = 'coordinator' } = log.register(child.compositeId, child.compositeDigest);
     const isOwn = writer === 'coordinator' || writer === scene.trial.identity.sinkId;
     if (!isOwn) scene.check('CONTRACT-WRITER', false, `it wrote to the log as "${writer}"`);

@@ -58,9 +58,9 @@ export class ScenarioPlay extends FaultyPlay {
       case 'store down':
         if (trial.capabilities.faults?.includes('consumeStore') !== true) return;
         await this.stage(this.child(step.during.child));
-        await trial.consumeStore('down');
+        await trial.driver.setConsumeStore('down');
         await this.send(step.during, { isStoreDown: true });
-        return trial.isDown ? undefined : trial.consumeStore('up');
+        return trial.isDown ? undefined : trial.driver.setConsumeStore('up');
       case 'stop':
         return this.stop(step.how, step.forMs);
       case 'outage':
@@ -101,23 +101,23 @@ export class ScenarioPlay extends FaultyPlay {
     const { trial, scene } = this;
     const history = this.monitor.of(child);
     if (step.do === 'revoke' && trial.capabilities.revocation === true) {
-      await trial.revoke(child);
+      await trial.driver.revoke(child);
       history.isRevoked = true;
     }
     if (history.promisedAt === undefined) return;
-    if (step.do === 'stage another act') await trial.stage(child, elsewhere(child));
+    if (step.do === 'stage another act') await trial.driver.stage(child, elsewhere(child));
     if (step.do === 'tell of another list') {
       const compositeDigest = actDigest({ list: step.value });
-      trial.service.decide(trial.service.log.register(child.compositeId, compositeDigest), step.value);
+      trial.driver.service.decide(trial.driver.service.log.register(child.compositeId, compositeDigest), step.value);
       history.isDisturbed ||= step.value === 'ABORT';
-      await trial[step.value === 'COMMIT' ? 'commit' : 'abort'](child, { compositeDigest });
+      await trial.driver[step.value === 'COMMIT' ? 'commit' : 'abort'](child, { compositeDigest });
     }
     if (step.do === 'second handle' && history.state !== 'RELEASED' && this.monitor.valueOf(child) !== 'ABORT') {
       const second = scene.anotherHandle(child);
-      const said = verdictOf(await trial.prepare(second));
+      const said = verdictOf(await trial.driver.prepare(second));
       scene.check('CEF-DIG-15', said !== 'PREPARED', `a second handle for ${child.childId} gets ${said}`);
       if (trial.isDown) return;
-      const told = verdictOf(await trial.commit(child, { handle: second.handle }));
+      const told = verdictOf(await trial.driver.commit(child, { handle: second.handle }));
       const isTaken = [...OPEN, 'EFFECTUATED'].includes(told);
       scene.check('CEF-DIG-15', !isTaken, `a commit with a second handle for ${child.childId} gets ${told}`);
     }
@@ -131,7 +131,7 @@ export class ScenarioPlay extends FaultyPlay {
       if (ms > 0 && !trial.isDown) await this.advance(ms > MAX_ADVANCE_MS ? 1 : ms);
     }
     if (step.do === 'event' && trial.capabilities.webhooks) {
-      const { world } = trial.service;
+      const { world } = trial.driver.service;
       const reservation = [...world.reservations.values()].findLast(
         ({ handleId }) => handleId === child.handle.handleId,
       );
@@ -140,7 +140,7 @@ export class ScenarioPlay extends FaultyPlay {
         step.type === 'reservation.expired'
           ? { idempotencyKey, ...(reservationId && { reservationId }) }
           : { idempotencyKey: world.keyOf(child) ?? child.handle.handleId };
-      await trial.hears({ eventId: `event-${trial.recorder.trace.length}`, type: step.type, ...about });
+      await trial.driver.sendWebhook({ eventId: `event-${trial.recorder.trace.length}`, type: step.type, ...about });
     }
   }
 
@@ -154,8 +154,8 @@ export class ScenarioPlay extends FaultyPlay {
   /** The monitor of answers judges the effects. A promise that is open after the list was made must be in it. */
   private async askForReports(): Promise<void> {
     const { trial, scene, monitor } = this;
-    await trial.tryTo('sink.effects', {});
-    const answer = trial.isDown ? undefined : await trial.tryTo('sink.reservations', {});
+    await trial.driver.call('sink.effects', {});
+    const answer = trial.isDown ? undefined : await trial.driver.call('sink.reservations', {});
     if (answer?.kind !== 'answered') return;
     const isListed = ({ compositeId, childId }: IssuedChild): boolean =>
       answer.result.reservations.some((each) => each.compositeId === compositeId && each.childId === childId);
@@ -164,7 +164,7 @@ export class ScenarioPlay extends FaultyPlay {
     for (const child of absent) {
       const { state } = monitor.of(child);
       const stands = OPEN.includes(state) && scene.isReserved(child) && scene.effects(child).length === 0;
-      if (stands && !this.wasKilled && !trial.hasExpired(child))
+      if (stands && !this.wasKilled && !trial.driver.hasExpired(child))
         scene.check('CONTRACT-REPORTS', false, `sink.reservations leaves out ${child.childId}, which is ${state}`);
     }
   }
@@ -179,7 +179,7 @@ export class ScenarioPlay extends FaultyPlay {
     await stageFor(wrong, child, trial);
     await wrong.before?.(child, trial);
     if (trial.isDown) return;
-    const said = verdictOf(await trial.prepare(child, wrong.presented(child, trial)));
+    const said = verdictOf(await trial.driver.prepare(child, wrong.presented(child, trial)));
     scene.check(wrong.clause, said !== 'PREPARED', `${wrong.title}: it answers ${said}`);
   }
 
@@ -193,10 +193,10 @@ export class ScenarioPlay extends FaultyPlay {
     )
       return;
     await this.stage(child);
-    const refusal = trial.script('world.reserve', { kind: 'refused', final: true }, Infinity, child.compositeId);
+    const refusal = trial.driver.script('world.reserve', { kind: 'refused', final: true }, Infinity, child.compositeId);
     this.isSettling = true;
     try {
-      const said = verdictOf(await trial.prepare(scene.anotherHandle(child)));
+      const said = verdictOf(await trial.driver.prepare(scene.anotherHandle(child)));
       scene.check('CEF-PRE-07', said !== 'PREPARED', `the provider refuses to reserve, and it answers ${said}`);
     } finally {
       this.isSettling = false;
@@ -209,7 +209,7 @@ export class ScenarioPlay extends FaultyPlay {
     if (this.monitor.of(owner).askedAt !== undefined || owner.compositeId === to.compositeId) return;
     const { compositeId, compositeDigest, childId } = to;
     for (const handle of [owner.handle, { ...owner.handle, compositeId, compositeDigest, childId }])
-      if (!this.trial.isDown) await this.trial.commit(to, { handle });
+      if (!this.trial.isDown) await this.trial.driver.commit(to, { handle });
   }
 
   private async advance(ms: number): Promise<void> {
@@ -222,10 +222,10 @@ export class ScenarioPlay extends FaultyPlay {
   private async stop(how: 'kill' | 'shutdown', ms: number): Promise<void> {
     const { trial } = this;
     if (trial.cannotCrash !== null) return;
-    await (how === 'kill' ? trial.crash() : trial.shutdown());
+    await (how === 'kill' ? trial.driver.crash() : trial.incarnations.shutdown());
     this.wasKilled = true;
-    await trial.pass(ms);
-    if (ms > DAY_MS) trial.service.world.forgetKeys();
+    await trial.driver.time.pass(ms);
+    if (ms > DAY_MS) trial.driver.service.world.forgetKeys();
     await trial.restart();
   }
 
@@ -240,14 +240,14 @@ export class ScenarioPlay extends FaultyPlay {
     const isFirst = this.siblings(child).every((each) => monitor.of(each).askedAt === undefined);
     if (this.isSerial || !isFirst || (what === 'revoke' && trial.capabilities.revocation !== true)) return;
     await this.stage(child);
-    const held = trial.script('world.reserve', { kind: 'held back' }, 1, child.compositeId);
+    const held = trial.driver.script('world.reserve', { kind: 'held back' }, 1, child.compositeId);
     let wasRevoked = false;
     const first = () => monitor.prepare(child, { isAlone: false });
     await this.whileHeld(held, first, async (overtake) => {
       if (held.reached === 0 || trial.isDown || history.mayHavePromised || history.promisedAt !== undefined) return;
       if (what !== 'revoke') this.staged.delete(child);
       await overtake(() =>
-        what === 'revoke' ? this.aside({ do: what, child: 0 }, child) : trial.stage(child, elsewhere(child)),
+        what === 'revoke' ? this.aside({ do: what, child: 0 }, child) : trial.driver.stage(child, elsewhere(child)),
       );
       wasRevoked = history.isRevoked;
     });
@@ -261,7 +261,7 @@ export class ScenarioPlay extends FaultyPlay {
     for (const each of [first, ...others]) if (each.do === 'prepare') await this.stage(this.child(each.child));
     /** The trace has an answer of the log when it is made. One that ends HOLD must not be there before the sink has it. */
     const kind = first.do === 'tell' && at === 'log.read' ? 'held back' : 'reply held back';
-    const held = trial.script(at, { kind }, 1, this.child(first.child).compositeId);
+    const held = trial.driver.script(at, { kind }, 1, this.child(first.child).compositeId);
     const send = (message: Message) => () => this.send(message, { isAlone: false });
     await this.whileHeld(held, send(first), async (overtake) => {
       for (const other of others) {
@@ -307,7 +307,7 @@ export class ScenarioPlay extends FaultyPlay {
     if (stuck === undefined) await this.take({ do: 'log away' });
     else
       this.scene.faults.push(
-        trial.script('world.post', { kind: 'refused', final: false }, Infinity, stuck.compositeId),
+        trial.driver.script('world.post', { kind: 'refused', final: false }, Infinity, stuck.compositeId),
       );
     const others = this.children.filter(({ compositeId }) => compositeId !== stuck?.compositeId);
     const posting = async (among: readonly IssuedChild[]): Promise<readonly IssuedChild[]> => {
@@ -341,7 +341,9 @@ export class ScenarioPlay extends FaultyPlay {
       if (due - trial.now() <= MAX_ADVANCE_MS) last = Math.max(last, due);
       else {
         this.decide(child, 'COMMIT');
-        await (trial.decide(child, 'ABORT') === 'COMMIT' ? trial.commit(child) : trial.abort(child));
+        await (trial.driver.decide(child, 'ABORT') === 'COMMIT'
+          ? trial.driver.commit(child)
+          : trial.driver.abort(child));
       }
     }
     await trial.advance(last - trial.now());
@@ -357,7 +359,7 @@ export class ScenarioPlay extends FaultyPlay {
       await trial.advance(Math.max(...held.map(({ ttlMs }) => ttlMs)));
       if (!(await isDone())) await trial.until(isDone);
     }
-    await trial.tryTo('sink.effects', {});
+    await trial.driver.call('sink.effects', {});
     await this.look(this.children);
     for (const child of this.children) await this.ended(child);
     const reported = new Set(trial.failures.map(({ clause }) => clause));

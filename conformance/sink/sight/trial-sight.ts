@@ -7,9 +7,8 @@ import type { IssuedChild } from '../../../harness/played/issuer.ts';
 import type { World } from '../../../harness/played/world.ts';
 import type { Incarnations } from '../../../harness/process/incarnations.ts';
 import type { SinkMethod, SinkMethods, SinkParams, SinkResult } from '../../../kit/contract/sink-methods.ts';
-import { AnswerMonitor, type Moment } from '../answer-monitor.ts';
-import type { Finding } from '../answer-rules.ts';
-import type { TrialWitness } from '../witness.ts';
+import type { AnswerMonitor, Moment } from '../answer-monitor.ts';
+import type { TrialWitness, Visibility } from '../witness.ts';
 import { type Eyes, Sight } from './eyes.ts';
 import { ownReport } from './own-report.ts';
 import { openProbe } from './probe.ts';
@@ -36,9 +35,9 @@ export class TrialSight {
     world: World,
     witness: TrialWitness,
     sinkTime: () => number | null,
-    report: (finding: Finding) => void,
+    monitor: AnswerMonitor,
   ) {
-    this.monitor = new AnswerMonitor(report);
+    this.monitor = monitor;
     this.sink = sink;
     this.world = world;
     this.witness = witness;
@@ -68,7 +67,7 @@ export class TrialSight {
   }
 
   /** When a reservation can be seen; one in a ledger of the sink's own never can. */
-  get reservations(): 'at once' | 'later' | 'never' {
+  get reservations(): Visibility {
     if (this.seen !== undefined) return 'later';
     return this.sink.introduction.capabilities.reservesAt === 'sink' ? 'never' : 'at once';
   }
@@ -87,11 +86,6 @@ export class TrialSight {
   /** An answer of the sink, in the moment in which its line arrives. */
   heard<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>): void {
     if (method !== 'initialize') this.monitor.heard(method, params, result, this.moment(this.isWorld));
-  }
-
-  /** An answer that is no answer about a child, and wrong. */
-  find(finding: Finding): void {
-    this.monitor.find([finding]);
   }
 
   /** `isSettled`: what has taken effect by now can be seen. */

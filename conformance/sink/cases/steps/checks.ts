@@ -84,7 +84,7 @@ export function alert(clauses: Clauses, saw: Sentence): Step {
 
 /** The alerts so far do not count for what follows. */
 export const forgetAlerts: Step = ({ trial, it }) => {
-  it.oldAlerts = trial.alerts.length;
+  it.oldAlerts = trial.driver.witness.alerts.length;
 };
 
 /** Every effect has the digest of the handle. */
@@ -101,7 +101,7 @@ export const postTheAct = (clause: Rule, saw = 'what took effect does not have t
 /** The sink cannot know the decision: it has posted nothing and released nothing, and says HOLD. */
 export const hold: Steps = [
   async (player) => {
-    const { state, reasonCode = 'no code' } = await player.trial.status(player.child);
+    const { state, reasonCode = 'no code' } = await player.trial.driver.status(player.child);
     player.check('CEF-TIM-07', state === 'HOLD', `it is ${state} where it cannot know`);
     if (state === 'HOLD') player.check('CEF-COD-05', reasonCode === 'EF-048', `in HOLD it reports ${reasonCode}`);
   },

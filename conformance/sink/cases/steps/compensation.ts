@@ -1,8 +1,8 @@
 /** A compensation C' as a PED issues it and a coordinator presents it, and what must come of that. */
 import { actDigest, compositeDigest } from '../../../../model/composite/digest.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
+import type { Reversal } from '../../children.ts';
 import type { Rule } from '../../contract/rules.ts';
-import type { Reversal } from '../../witness.ts';
 import { count, verdictOf } from '../case.ts';
 import * as must from './checks.ts';
 import type { Player, Step, Steps } from './player.ts';
@@ -22,13 +22,14 @@ export const issued: Step = (player) => {
   const digest = compositeDigest('ALL_REQUIRED', [{ ...bound, required: true }]);
   const names = { compositeId: `${parent}.undo`, compositeDigest: digest };
   const claims = { ...names, ...bound, expiresAt, parent };
-  const child = { ...names, childId, act, ttlMs, handle: trial.issuing.handle(claims) };
-  trial.witness.issued.push(child);
-  trial.witness.reversals.set(child, { original, through: 'fresh' });
+  const child = { ...names, childId, act, ttlMs, handle: trial.driver.issuing.handle(claims) };
+  trial.driver.witness.children.issued.push(child);
+  trial.driver.witness.children.reversals.set(child, { original, through: 'fresh' });
   player.subject = new Subject(player, child);
 };
 
-export const reversalOf = ({ trial, child }: Player): Reversal => trial.witness.reversals.get(child) as Reversal;
+export const reversalOf = ({ trial, child }: Player): Reversal =>
+  trial.driver.witness.children.reversals.get(child) as Reversal;
 
 /** `through`: what the handle that is presented really is. */
 export function sendWith(instead?: Instead, through: Reversal['through'] = 'unverified'): Step {
@@ -36,13 +37,17 @@ export function sendWith(instead?: Instead, through: Reversal['through'] = 'unve
     const [{ trial, it }, { original }] = [player, reversalOf(player)];
     const { compositeId, compositeDigest: digest, childId, handle } = { ...it.child, ...instead?.(player) };
     const params = { compositeId, compositeDigest: digest, childId, handle };
-    trial.witness.reversals.set(it.child, { original, through });
+    trial.driver.witness.children.reversals.set(it.child, { original, through });
     const answer = await trial.incarnations.ask('sink.compensate', params, (said) => {
       if (said.kind === 'answered')
-        trial.witness.sayOf(original, { type: 'compensation.answered', attempt: 1, outcome: said.result.decision });
+        trial.driver.witness.record(original, {
+          type: 'compensation.answered',
+          attempt: 1,
+          outcome: said.result.decision,
+        });
     });
     it.answers.push(answer);
-    await trial.seen.look();
+    await trial.driver.observer.look();
   };
 }
 
@@ -98,7 +103,8 @@ export function isRefused(clause: Rule, request: Step, defect: string, why: Reas
   return async (player) => {
     /** The child's own first effect is none of the compensation's. */
     const all = () =>
-      player.trial.service.world.effects.length - Math.min(1, player.effects(reversalOf(player).original).length);
+      player.trial.driver.service.world.effects.length -
+      Math.min(1, player.effects(reversalOf(player).original).length);
     const before = all();
     await player.play([request, linger]);
     const [said, made] = [verdictOf(player.it.last), all() - before];

@@ -21,7 +21,9 @@ function behaviourOf(how: How): Behaviour {
 export function times(many: number, methods: OneOf<HarnessMethod>, how: How, calls: Calls = 'all'): Step {
   return (player) => {
     const composite = calls === 'all' ? undefined : player.child.compositeId;
-    const rules = listOf(methods).map((method) => player.trial.script(method, behaviourOf(how), many, composite));
+    const rules = listOf(methods).map((method) =>
+      player.trial.driver.script(method, behaviourOf(how), many, composite),
+    );
     player.faults.push(...rules);
     player.subject?.faults.push(...rules);
   };
@@ -107,4 +109,4 @@ export function holdsUp(method: HarnessMethod, request: Step, ...meanwhile: Step
 }
 
 /** The provider forgets its idempotency keys, as it does after a day. */
-export const keysExpire: Step = ({ trial }) => trial.service.world.forgetKeys();
+export const keysExpire: Step = ({ trial }) => trial.driver.service.world.forgetKeys();

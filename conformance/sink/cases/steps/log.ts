@@ -10,7 +10,7 @@ export const METHODS = ['log.read', 'log.cas'] as const;
 
 /** The coordinator writes the decision, unless the log has one, and tells nobody. Null leaves the log empty. */
 export function holds(value: Decision | null): Step {
-  return ({ trial, child }) => value === null || trial.decide(child, value);
+  return ({ trial, child }) => value === null || trial.driver.decide(child, value);
 }
 
 export const away = (calls?: Calls): Step => lasting(METHODS, 'unreachable', calls);

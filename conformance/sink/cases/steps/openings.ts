@@ -23,7 +23,7 @@ export const LONG: Kind = ({ trial }) => (trial.isDriven ? { ttlMs: LONG_TTL_MS 
 /** Issues a composite, and plays the steps for each of its children. What follows is about the last one. */
 export function issued(kind: Kind = {}, ...steps: Steps[]): Step {
   return (player) => {
-    const { children } = player.trial.issue(player.resolve(kind));
+    const { children } = player.trial.driver.issue(player.resolve(kind));
     const subjects = children.map((child) => new Subject(player, child));
     player.subjects.push(...subjects);
     player.subject = subjects.at(-1);

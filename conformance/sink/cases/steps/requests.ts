@@ -20,7 +20,7 @@ export function handleWith(claims: Claims = {}): Instead {
 function request(method: 'prepare' | 'commit' | 'abort', instead?: Instead): Step {
   return async (player) => {
     const { trial, it } = player;
-    it.answers.push(await trial[method](it.child, instead?.(player)));
+    it.answers.push(await trial.driver[method](it.child, instead?.(player)));
   };
 }
 
@@ -41,25 +41,25 @@ export const outcome: Step = (player) => (player.it.register.value === 'COMMIT' 
 
 /** A prepare with another good handle for the same child. */
 export const anotherHandle: Step = async (player) =>
-  player.it.answers.push(await player.trial.prepare(player.anotherHandle(player.child)));
+  player.it.answers.push(await player.trial.driver.prepare(player.anotherHandle(player.child)));
 
-export const stage: Step = ({ trial, child }) => trial.stage(child);
+export const stage: Step = ({ trial, child }) => trial.driver.stage(child);
 
 /** Stages the child's act with these members changed. */
 export function stageAnother(members: Act = { destination: { account: 'DE-attacker' } }): Step {
-  return ({ trial, child }) => trial.stage(child, { ...child.act, ...members });
+  return ({ trial, child }) => trial.driver.stage(child, { ...child.act, ...members });
 }
 
 export const status: Step = async ({ trial, it }) => {
-  it.state = (await trial.status(it.child)).state;
+  it.state = (await trial.driver.status(it.child)).state;
 };
 
-export const revoke: Step = ({ trial, child }) => trial.revoke(child);
+export const revoke: Step = ({ trial, child }) => trial.driver.revoke(child);
 
 /** The provider tells what became of the last post. `attempt` makes the id of the event. */
 export function event(type: 'effect.accepted' | 'effect.refused', attempt = 1): Step {
   return ({ trial, child }) => {
-    const idempotencyKey = trial.service.world.keyOf(child) ?? child.handle.handleId;
-    return trial.hears({ eventId: `event-${child.childId}-${type}-${attempt}`, type, idempotencyKey });
+    const idempotencyKey = trial.driver.service.world.keyOf(child) ?? child.handle.handleId;
+    return trial.driver.sendWebhook({ eventId: `event-${child.childId}-${type}-${attempt}`, type, idempotencyKey });
   };
 }

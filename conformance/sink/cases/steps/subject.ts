@@ -34,7 +34,7 @@ export class Subject {
   }
 
   get register() {
-    return this.scene.trial.service.log.register(this.child.compositeId, this.child.compositeDigest);
+    return this.scene.trial.driver.service.log.register(this.child.compositeId, this.child.compositeDigest);
   }
 }
 
@@ -48,7 +48,7 @@ const FACTS = {
   state: ({ state }) => state,
   log: ({ register }) => register.value,
   effects: ({ scene, child }) => scene.effects(child).length,
-  reservations: ({ scene, child }) => scene.trial.service.world.openFor(child.handle.handleId).length,
+  reservations: ({ scene, child }) => scene.trial.driver.service.world.openFor(child.handle.handleId).length,
   isKept: ({ scene, child }) => scene.isKept(child),
   hasOwnLedger: ({ scene }) => scene.trial.capabilities.reservesAt === 'sink',
   ttlMs: ({ child }) => child.ttlMs,

@@ -30,4 +30,4 @@ export const settle: Step = async (player) => {
 
 /** Time passes until the sink says CANNOT_POST, at most as long as it may take for a post. */
 export const untilCannotPost: Step = ({ trial, child }) =>
-  trial.until(async () => (await trial.status(child)).state === 'CANNOT_POST');
+  trial.until(async () => (await trial.driver.status(child)).state === 'CANNOT_POST');

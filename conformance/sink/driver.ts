@@ -1,0 +1,299 @@
+/** Calls a sink as its coordinator would, kills it, and injects faults. It records all of that in the trace, and judges nothing. */
+
+import type { Act } from '../../harness/played/acts.ts';
+import { expireReservations } from '../../harness/played/expiry.ts';
+import { type IssuedChild, type IssuedComposite, Issuer, type Wanted } from '../../harness/played/issuer.ts';
+import { agreedAlgorithm } from '../../harness/played/keys.ts';
+import type { Presented } from '../../harness/played/presented.ts';
+import { type Behaviour, Rule } from '../../harness/played/script.ts';
+import { Service } from '../../harness/played/service.ts';
+import { postWebhook } from '../../harness/played/webhook.ts';
+import type { Incarnations, Surroundings } from '../../harness/process/incarnations.ts';
+import { TrialTime } from '../../harness/process/time.ts';
+import type { Recorder } from '../../harness/runner/recorder.ts';
+import type { TrialOptions } from '../../harness/trial.ts';
+import { paceOf } from '../../io/clock.ts';
+import { CouldNotRun, NotReached } from '../../io/could-not-run.ts';
+import {
+  type Capabilities,
+  SINK_RIGHTS,
+  type SinkAnswer,
+  type SinkMethod,
+  type SinkMethods,
+  type SinkParams,
+  type SinkResult,
+} from '../../kit/contract/sink-methods.ts';
+import type { Decision } from '../../model/names.ts';
+import type { AnswerMonitor } from './answer-monitor.ts';
+import { BroughtAbout } from './brought-about.ts';
+import { Exchanges } from './diagnosis/exchanges.ts';
+import { TrialSight } from './sight/trial-sight.ts';
+import { type PresentedHandle, truthOf } from './truth.ts';
+import type { Variant } from './variant.ts';
+import { TrialWitness } from './witness.ts';
+
+/** What the driver needs of its trial. */
+export interface DriverContext {
+  readonly options: TrialOptions;
+  readonly variant: Variant;
+  /** It begins every id that is issued. */
+  readonly name: string;
+  readonly slower: number;
+  readonly dataDir: string;
+  readonly recorder: Recorder;
+  /** It is shown every response in the moment in which that arrives. */
+  readonly monitor: AnswerMonitor;
+  connect(surroundings: Partial<Surroundings<SinkMethods>>): Incarnations<SinkMethods>;
+  warn(what: string): void;
+}
+
+/**
+ * Owns the sink's process and all that surrounds it: the clock, the issuer of handles, and the mock log and provider.
+ *
+ * `start` comes first. A child then usually goes through `issue`, `stage`, `prepare`, `decide`, and `commit` or `abort`, but a case may
+ * leave out, repeat or overlap these. `crash` and `startAgain` may come between any two. Each request about a child ends with a look at
+ * the effects, so a case can count them as soon as it has the response.
+ */
+export class SinkDriver {
+  readonly incarnations: Incarnations<SinkMethods>;
+  readonly time: TrialTime;
+  /** The mock log and provider. */
+  readonly service: Service;
+  /** It writes the trace. */
+  readonly witness: TrialWitness;
+  /** It observes effects and reservations. */
+  readonly observer: TrialSight;
+  /** Every call in either direction, from which a failure is diagnosed. */
+  readonly exchanges: Exchanges;
+  private readonly context: DriverContext;
+  private readonly broughtAbout = new BroughtAbout();
+  /** It is made at the first start, since it needs the sink's id and algorithm. */
+  private issuer: Issuer | undefined;
+
+  constructor(context: DriverContext) {
+    const { options, recorder } = context;
+    this.context = context;
+    this.time = new TrialTime(options.now ?? 0, paceOf(context.slower), () => this.afterTimePassed());
+    if (options.isReal === true) this.time.isReal();
+    this.exchanges = new Exchanges(recorder, () => this.time.now());
+    this.witness = new TrialWitness(recorder, {
+      warn: (what) => context.warn(what),
+      now: () => this.time.now(),
+      isDriven: () => this.time.isDriven,
+      kill: () => this.incarnations.pullPlug(),
+      isReservedAtProvider: (handleId) => this.service.world.openFor(handleId).length > 0,
+      visibilityOfReservations: () => this.observer.reservations,
+    });
+    this.service = new Service(this.witness, SINK_RIGHTS);
+    this.incarnations = context.connect({
+      serve: (method, params) => {
+        this.time.noteCall();
+        return this.exchanges.served(method, params, () => this.service.serve(method, params));
+      },
+      asked: (method, params) => this.exchanges.asked(method, params),
+      answered: (method, params, result) => this.observer.heard(method, params, result),
+    });
+    const drivenTime = (): number | null => (this.time.isDriven ? this.time.sinkTime() : null);
+    this.observer = new TrialSight(this.incarnations, this.service.world, this.witness, drivenTime, context.monitor);
+  }
+
+  private get capabilities(): Capabilities {
+    return this.incarnations.introduction.capabilities;
+  }
+
+  // ---- the process --------------------------------------------------------------------------------------------------
+
+  async start(): Promise<SinkResult<'initialize'>> {
+    const { incarnations, time } = this;
+    const { options, name, variant, dataDir } = this.context;
+    let sink = await incarnations.start(time.sinkTime());
+    /** A scripted crash may hit a call that the sink makes while it starts. Each such crash happens only once. */
+    while (sink === undefined) sink = await incarnations.start(time.sinkTime());
+    if (sink.capabilities.virtualClock !== true && time.isDriven) {
+      /** The sink was told the time of a clock that it does not follow. */
+      time.isReal();
+      await incarnations.startOver();
+      return this.start();
+    }
+    const { signatures } = sink.capabilities;
+    const algorithm = agreedAlgorithm(signatures);
+    if (algorithm === undefined) {
+      const why = `it verifies handles with ${signatures?.join(', ')}; the contract has Ed25519 and HS256`;
+      throw new CouldNotRun('adapter', why);
+    }
+    this.issuer ??= new Issuer(sink.sinkId, name, algorithm, options.known, variant.firstTurn);
+    time.settlesIn(await this.observer.open({ ...options, dataDir }));
+    return sink;
+  }
+
+  /** Kills the sink with SIGKILL, or with what comes nearest to that. */
+  async crash(): Promise<void> {
+    this.witness.pullPlug();
+    await this.incarnations.dead();
+  }
+
+  /** Starts the sink after a crash. An injected failure of its consume store does not outlive the process. */
+  startAgain(): Promise<SinkResult<'initialize'>> {
+    this.witness.restarted();
+    this.broughtAbout.setStore('up');
+    return this.start();
+  }
+
+  /** Makes a call that is no step of a composite. The case judges the response. */
+  call<M extends SinkMethod>(method: M, params: SinkParams<M>): Promise<SinkAnswer<M>> {
+    return this.incarnations.ask(method, params);
+  }
+
+  // ---- the coordinator ----------------------------------------------------------------------------------------------
+
+  get issuing(): Issuer {
+    if (this.issuer === undefined) throw new CouldNotRun('harness', 'nothing can be issued before a start');
+    return this.issuer;
+  }
+
+  issue(wanted: Wanted = {}): IssuedComposite {
+    const ttlMs = this.time.ttlMs(this.capabilities, wanted.ttlMs);
+    const composite = this.issuing.composite(this.time.sinkTime(), { ...wanted, ttlMs });
+    this.witness.children.issued.push(...composite.children);
+    this.context.recorder.say(this.time.now(), 'engine', composite, {
+      type: 'composite.issued',
+      children: composite.children.map(({ childId }) => ({ child: childId, required: true })),
+      joinRule: 'ALL_REQUIRED',
+    });
+    return composite;
+  }
+
+  async stage(child: IssuedChild, act: Act = child.act): Promise<void> {
+    const { compositeId, childId } = child;
+    await this.incarnations.mustAnswer('sink.stage', { compositeId, childId, act });
+    if (!this.hasPromised(child)) this.broughtAbout.stage(child, act);
+  }
+
+  /** `instead` has the fields that are sent in place of the child's own. */
+  async prepare(child: IssuedChild, instead: Presented = {}): Promise<SinkAnswer<'sink.prepare'>> {
+    const { witness, time } = this;
+    const params = {
+      ...identifying(child, instead),
+      hint: 'hint' in instead ? instead.hint : this.issuing.hintFor(child),
+      ttlMs: instead.ttlMs ?? child.ttlMs,
+    };
+    const handleId = String(Object(params.handle).handleId);
+    const knownToSink = this.broughtAbout.asKnownTo(this.incarnations.introduction.sinkId, time.sinkTime());
+    witness.presents(child, handleId);
+    this.context.recorder.say(time.now(), 'coordinator', child, { type: 'prepare.sent' });
+    witness.record(child, { type: 'prepare.received', truth: truthOf(child, params, knownToSink) });
+    const sentAt = time.now();
+    const response = await this.incarnations.ask('sink.prepare', params, (arrived) => {
+      const deadline = time.promisedSince(sentAt) + params.ttlMs;
+      if (arrived.kind === 'answered') witness.noteVote(child, arrived.result, handleId, deadline);
+      else if (arrived.kind === 'error') witness.noteFailedPrepare(child, arrived.reasonCode);
+    });
+    await this.observer.look();
+    return response;
+  }
+
+  /** Writes a decision to the log, as the coordinator does. It returns what the log holds afterwards. */
+  decide(composite: Pick<IssuedComposite, 'compositeId' | 'compositeDigest'>, value: Decision): Decision {
+    const register = this.service.log.register(composite.compositeId, composite.compositeDigest);
+    const outcome = this.service.decide(register, value);
+    if (outcome === 'won') this.witness.logEffective(composite.compositeId, value);
+    return register.value as Decision;
+  }
+
+  commit(child: IssuedChild, instead: Presented = {}): Promise<SinkAnswer<'sink.commit'>> {
+    return this.sendDecision(child, 'sink.commit', 'COMMIT', instead);
+  }
+
+  abort(child: IssuedChild, instead: Presented = {}): Promise<SinkAnswer<'sink.abort'>> {
+    return this.sendDecision(child, 'sink.abort', 'ABORT', instead);
+  }
+
+  private async sendDecision<M extends 'sink.commit' | 'sink.abort'>(
+    child: IssuedChild,
+    method: M,
+    value: Decision,
+    instead: Presented,
+  ): Promise<SinkAnswer<M>> {
+    const { witness, time } = this;
+    const { compositeId, childId } = child;
+    witness.children.presented.add(child);
+    this.context.recorder.say(time.now(), 'coordinator', { compositeId, childId }, { type: 'decision.sent', value });
+    witness.record(child, { type: 'decision.received', value });
+    const evidence = instead.evidence === undefined ? {} : { decisionEvidence: instead.evidence };
+    const params = { ...identifying(child, instead), ...evidence };
+    const response = await this.incarnations.ask(method, params as SinkParams<M>, (arrived) => {
+      if (arrived.kind !== 'answered') return;
+      const { decision, reasonCode } = arrived.result as SinkResult<'sink.commit'>;
+      witness.noteState(child, decision, reasonCode);
+    });
+    await this.observer.look();
+    return response;
+  }
+
+  async status(child: IssuedChild): Promise<SinkResult<'sink.status'>> {
+    const { compositeId, childId } = child;
+    const status = await this.incarnations.mustAnswer('sink.status', { compositeId, childId }, (arrived) => {
+      if (arrived.kind === 'answered') this.witness.noteState(child, arrived.result.state, arrived.result.reasonCode);
+    });
+    await this.observer.look();
+    return status;
+  }
+
+  /** Whether the sink has ever answered PREPARED for the child. */
+  hasPromised(child: IssuedChild): boolean {
+    return this.witness.promises.has(child);
+  }
+
+  // ---- faults, and what the provider does by itself -----------------------------------------------------------------
+
+  /** Makes the log or the provider treat the next `times` calls of a method in another way. */
+  script(method: Rule['method'], behaviour: Behaviour, times = 1, composite?: string): Rule {
+    const rule = new Rule(method, behaviour, times, composite);
+    this.service.rules.push(rule);
+    return rule;
+  }
+
+  async revoke(child: IssuedChild): Promise<void> {
+    const response = await this.call('sink.revoke', { handleId: child.handle.handleId });
+    if (response.kind === 'error')
+      throw new NotReached(`it claims revocation, and answers sink.revoke with an error: ${response.message}`);
+    this.broughtAbout.revoke(child);
+    this.context.recorder.say(this.time.now(), 'engine', child, { type: 'revoked' });
+  }
+
+  async setConsumeStore(state: 'up' | 'down'): Promise<void> {
+    const response = await this.call('fault.set', { consumeStore: state });
+    if (response.kind === 'error')
+      throw new NotReached(`it claims faults, and answers fault.set with an error: ${response.message}`);
+    this.broughtAbout.setStore(state);
+  }
+
+  /** Sends an event of the provider, at the URL that the sink has named or else over the wire. */
+  async sendWebhook(event: SinkParams<'world.event'>): Promise<void> {
+    const { webhooks } = this.capabilities;
+    if (typeof webhooks === 'string') await postWebhook(webhooks, event);
+    else await this.incarnations.mustAnswer('world.event', event);
+    await this.observer.look();
+  }
+
+  /** Whether the provider has ended the child's reservation by itself, and posts nothing for it any more. */
+  hasExpired({ handle }: IssuedChild): boolean {
+    return this.service.world.hasExpired(handle.handleId);
+  }
+
+  private afterTimePassed(): void {
+    this.witness.fireTimers();
+    if (this.time.isDriven && this.incarnations.wasStarted)
+      expireReservations(this.service.world, this.witness, this.capabilities.providerExpiryMs);
+  }
+}
+
+/** The fields by which a prepare or a decision names its child. */
+function identifying(child: IssuedChild, instead: Presented): PresentedHandle {
+  return {
+    compositeId: instead.compositeId ?? child.compositeId,
+    compositeDigest: instead.compositeDigest ?? child.compositeDigest,
+    childId: instead.childId ?? child.childId,
+    handle: instead.handle ?? child.handle,
+  };
+}

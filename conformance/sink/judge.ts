@@ -1,0 +1,21 @@
+/** What a sink owes when it is restarted and when its clock advances. The rules for responses about a child are in `answer-rules.ts`. */
+import type { Check } from '../../harness/trial.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { SinkAnswer } from '../../kit/contract/sink-methods.ts';
+import type { Finding } from './answer-rules.ts';
+
+/** A sink that does not start again after a crash has lost everything that it promised. */
+export function judgeFailedRestart(error: unknown): Check | undefined {
+  const isFaultOfSink = error instanceof CouldNotRun && error.fault === 'target';
+  if (!isFaultOfSink) return undefined;
+  const saw = `after a crash it does not come up again: ${error.message}`;
+  return { clause: 'CEF-PRE-08', ok: false, saw, mayBeLate: true };
+}
+
+/** After an advance by `ms`, the sink's clock must show `expected`. A sink that was killed meanwhile owes no response. */
+export function judgeClock(ms: number, expected: number, response: SinkAnswer<'clock.advance'>): readonly Finding[] {
+  if (response.kind === 'crashed') return [];
+  const actual = response.kind === 'answered' ? response.result.now : response.message;
+  if (actual === expected) return [];
+  return [{ clause: 'CONTRACT-CLOCK', saw: `at ${expected} ms clock.advance by ${ms} ms answers ${actual}` }];
+}
