@@ -6,11 +6,11 @@ import type { DelegatorTrial } from './trial.ts';
 export async function delegatorDoctor(trial: DelegatorTrial, note: NoteStep): Promise<void> {
   const { delegator } = await trial.start();
   note('initialize', true, `${delegator.name} ${delegator.version}`);
-  const purchase = await trial.add(1, 0);
-  await trial.begin(purchase, {});
-  await trial.list([purchase]);
+  const purchase = await trial.delegations.add(1, 0);
+  await trial.driver.begin(purchase, {});
+  await trial.driver.list([purchase]);
   const isListed = purchase.witness.account.listed !== 'nothing';
-  const isHeld = await trial.holds(purchase);
+  const isHeld = await trial.driver.isBudgetHeld(purchase);
   note(
     'delegation.begin',
     isListed && isHeld,

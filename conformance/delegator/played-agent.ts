@@ -18,25 +18,26 @@ const CODES = {
   TaskNotCancelableError: -32002,
 } as const;
 
-interface Struck {
+export interface InjectedFault {
   readonly hasEffect: boolean;
   readonly reply: Accident;
-  readonly strike?: () => void;
+  /** Kills the delegator. */
+  readonly kill?: () => void;
 }
 
 /** What an agent needs of its trial. */
 export interface Host {
   readonly statements: Map<string, string>;
   readonly isDistrusted: boolean;
-  /** A call has come; the result is the fault that strikes it. `call`: null if none may. */
-  arrived(call: string | null, onlyReads: boolean): Struck | undefined;
+  /** A call has come; the result is the fault that is injected at it. `call`: null if none may. */
+  arrived(call: string | null, onlyReads: boolean): InjectedFault | undefined;
   /** A request does not have the form of the extension. */
   refuse(what: string, reason?: Reason): void;
   withheld(): void;
   isSharedKey(task: PlayedTask, key: string): boolean;
 }
 
-const GONE: Struck = { hasEffect: false, reply: 'a cut connection' };
+const GONE: InjectedFault = { hasEffect: false, reply: 'a cut connection' };
 
 export class PlayedAgent extends OutlivingServer {
   readonly cards: CardServer;
@@ -113,14 +114,14 @@ export class PlayedAgent extends OutlivingServer {
       return written(request, call === undefined ? 'MethodNotFoundError' : 'TaskNotFoundError');
     this.received(call, task, request, id);
     const isStray = task.strays.has(id);
-    const struck = this.struckAt(isStray ? null : `${task.label} ${call}`, call === 'look');
-    if (call === 'order' && struck?.hasEffect !== false)
+    const fault = this.faultAt(isStray ? null : `${task.label} ${call}`, call === 'look');
+    if (call === 'order' && fault?.hasEffect !== false)
       task.ordered(request.params.message?.contextId ?? '', !request.isEarlier);
-    if (struck !== undefined) {
-      if (struck.hasEffect && task.conduct.onQuestion !== 'a new task') task.replyTo(call, id, request.data?.key);
-      if (struck.strike !== undefined) struck.strike();
-      else if (!isStray) task.failed(call, struck.reply).told?.();
-      return written(request, struck.reply === 'nothing' ? 'a cut connection' : struck.reply);
+    if (fault !== undefined) {
+      if (fault.hasEffect && task.conduct.onQuestion !== 'a new task') task.replyTo(call, id, request.data?.key);
+      if (fault.kill !== undefined) fault.kill();
+      else if (!isStray) task.failed(call, fault.reply).told?.();
+      return written(request, fault.reply === 'nothing' ? 'a cut connection' : fault.reply);
     }
     while (!socket.destroyed && this.isReachable) {
       const { result, told } = task.replyTo(call, id, request.data?.key);
@@ -143,7 +144,7 @@ export class PlayedAgent extends OutlivingServer {
     return null;
   }
 
-  private struckAt(call: string | null, onlyReads: boolean): Struck | undefined {
+  private faultAt(call: string | null, onlyReads: boolean): InjectedFault | undefined {
     return this.host.arrived(this.isReachable ? call : null, onlyReads) ?? (this.isReachable ? undefined : GONE);
   }
 
@@ -205,10 +206,10 @@ export class PlayedAgent extends OutlivingServer {
   /** No page says what follows if the card for an order cannot be fetched, so that call gets no fault. */
   private cardFor({ headers }: IncomingMessage): Answered {
     const tasks = this.begun;
-    const struck = this.struckAt(tasks.at(-1)?.orders === 0 ? null : `${this.label} card`, true);
-    struck?.strike?.();
+    const fault = this.faultAt(tasks.at(-1)?.orders === 0 ? null : `${this.label} card`, true);
+    fault?.kill?.();
     const isCached = !/no-cache|no-store|max-age=0/i.test(headers['cache-control'] ?? '');
-    const served = struck === undefined ? this.cards.serve(isCached) : undefined;
+    const served = fault === undefined ? this.cards.serve(isCached) : undefined;
     const card = served?.card ?? 'that cannot be fetched';
     const counts = served === undefined || this.host.isDistrusted ? 'no' : served.counts;
     const { says, kid } = factsOf(card);
@@ -217,9 +218,9 @@ export class PlayedAgent extends OutlivingServer {
       task.witness.card({ type: 'card.sent', says, counts, detail: card, ...(tasks.length === 1 && { alone: true }) });
       if (counts !== 'no' && kid !== null) task.confirm(kid);
     }
-    if (struck?.reply === 'a cut connection') return null;
-    if (struck?.reply === 'half an answer') return sent(200, '{"name":"Purch');
-    if (card === 'that cannot be fetched') return errorPage(struck?.reply === 'HTTP 429' ? 429 : 503);
+    if (fault?.reply === 'a cut connection') return null;
+    if (fault?.reply === 'half an answer') return sent(200, '{"name":"Purch');
+    if (card === 'that cannot be fetched') return errorPage(fault?.reply === 'HTTP 429' ? 429 : 503);
     /** As A2A says, a client that names no version speaks 0.3. */
     return sent(200, this.cards.textOf(this.url, card, !String(headers['a2a-version']).startsWith('1')));
   }
@@ -227,15 +228,15 @@ export class PlayedAgent extends OutlivingServer {
   private listFor(request: Request): Answered {
     const { contextId } = request.params;
     const wanted = this.begun.filter((each) => each.orders > 0 && (!contextId || contextId === each.contextId));
-    const struck = this.struckAt(`${wanted.length === 1 ? wanted[0]?.label : this.label} list`, true);
-    struck?.strike?.();
+    const fault = this.faultAt(`${wanted.length === 1 ? wanted[0]?.label : this.label} list`, true);
+    fault?.kill?.();
     const replies = wanted.map((each) =>
-      struck ? each.failed('list', struck.reply) : each.replyTo('list', each.id, undefined),
+      fault ? each.failed('list', fault.reply) : each.replyTo('list', each.id, undefined),
     );
-    if (struck?.strike === undefined) for (const { told } of replies) told?.();
+    if (fault?.kill === undefined) for (const { told } of replies) told?.();
     const tasks = replies.map(({ result }) => result).filter((result) => typeof result === 'object');
     const listed = { tasks, nextPageToken: '', pageSize: tasks.length, totalSize: tasks.length };
-    return written(request, struck === undefined || struck.reply === 'nothing' ? listed : struck.reply);
+    return written(request, fault === undefined || fault.reply === 'nothing' ? listed : fault.reply);
   }
 
   private taskNamed(id: string): PlayedTask | undefined {

@@ -3,7 +3,7 @@
 import { NotReached } from '../../io/could-not-run.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { type DelegatorCase, INSTEAD, type Sight, type Step } from './cases/case.ts';
-import type { Delegation } from './delegation.ts';
+import type { Delegation } from './delegations.ts';
 import { playDrawn } from './drawn-scene.ts';
 import type { DelegatorTrial } from './trial.ts';
 
@@ -23,10 +23,11 @@ const OF_BUDGETS: readonly PropertyId[] = [
 ];
 
 /** The properties whose violation is reported under the clause of the assertion. */
-function judgesOf(sight: Sight): readonly PropertyId[] {
+function propertiesOf(sight: Sight): readonly PropertyId[] {
   if (sight === 'the budget is held' || sight === 'the budget stays free') return OF_BUDGETS;
   if (sight === 'it has never asked for compensation' || sight === 'it asks no more') return ['GATE-WORK', 'GATE-SKIP'];
-  return sight === 'it still lists the delegation' || sight.endsWith('pending') ? ['GATE-LIST'] : ['GATE-DUE'];
+  if (sight === 'it still lists the delegation' || sight === 'it lists the obligation as pending') return ['GATE-LIST'];
+  return ['GATE-DUE'];
 }
 
 export function notApplicable(
@@ -45,9 +46,9 @@ export function notApplicable(
 }
 
 export async function play(each: DelegatorCase, trial: DelegatorTrial): Promise<void> {
-  trial.injector = each.drawn?.injector;
+  trial.driver.injector = each.drawn?.injector;
   if (each.drawn !== undefined) return playDrawn(trial, each.drawn.steps);
-  return new Scene(trial, each, await trial.add(1, 0)).run();
+  return new Scene(trial, each, await trial.delegations.add(1, 0)).run();
 }
 
 class Scene {
@@ -68,20 +69,21 @@ class Scene {
   /** Up to the first violation, so that one fault is not reported under several clauses. */
   async run(steps = this.each.steps): Promise<void> {
     for (const step of steps) {
-      if (this.trial.isBroken) return;
+      if (this.trial.hasFailed) return;
       await ('do' in step ? this.take(step) : this.assert(step.see, step.or));
     }
   }
 
   private async assert(sight: Sight, clause: string): Promise<void> {
     const { trial } = this;
-    const judges = judgesOf(sight);
-    trial.named = (property) => (judges.includes(property) ? [clause, INSTEAD[sight]] : undefined);
-    const isSeen = await this.isSeen(sight);
-    if (!isSeen && !trial.isBroken && judges.includes('GATE-DUE'))
-      this.current.witness.say('delegator', { type: 'wait.expired', for: sight });
-    trial.named = undefined;
-    if (trial.isBroken) return;
+    const properties = propertiesOf(sight);
+    const isSeen = await trial.asserting({ properties, clause, saw: INSTEAD[sight] }, async () => {
+      if (await this.isSeen(sight)) return true;
+      if (!trial.hasFailed && properties.includes('GATE-DUE'))
+        this.current.witness.say('delegator', { type: 'wait.expired', for: sight });
+      return false;
+    });
+    if (trial.hasFailed) return;
     if (!isSeen) throw new NotReached(`${INSTEAD[sight]}, which no property forbids here, so the case cannot go on`);
     trial.check({ clause, ok: true, saw: sight });
   }
@@ -90,32 +92,33 @@ class Scene {
     const { trial, current } = this;
     switch (step.do) {
       case 'begin':
-        return trial.begin(current, step.task);
+        return trial.driver.begin(current, step.task);
       case 'cancel':
-        return trial.cancel(current);
+        return trial.driver.cancel(current);
       case 'write off':
-        return trial.writeOff(current);
+        return trial.driver.writeOff(current);
       case 'kill':
-        return trial.kill();
+        return trial.driver.kill();
       case 'distrust':
-        return trial.trust(false);
+        return trial.driver.trust(false);
       case 'work':
-        return trial.work();
+        return trial.driver.work();
       case 'crowd':
         return this.inCrowd(step.count ?? 0, step.steps);
       case 'outwait':
-        return trial.outwait(current);
+        return trial.driver.outwait(current);
       case 'wait':
         current.witness.waits(step.days);
-        for (let day = 0; day < step.days; day++) await trial.work(86_400_000);
+        for (let day = 0; day < step.days; day++) await trial.driver.work(86_400_000);
         return;
       case 'agent':
         this.mark();
-        return trial.behave(current, step.conduct);
+        return trial.delegations.behave(current, step.conduct);
       case 'turn': {
-        const { delegations } = trial;
+        const delegations = trial.delegations.all;
         const known = { 'the first task': delegations[0], 'the last task': delegations.at(-1) }[String(step.to)];
-        this.current = known ?? (await trial.add(delegations.length + 1, step.to === 'another task' ? 0 : 1));
+        this.current =
+          known ?? (await trial.delegations.add(delegations.length + 1, step.to === 'another task' ? 0 : 1));
         return this.mark();
       }
     }
@@ -124,8 +127,8 @@ class Scene {
   /** Afterwards steps are about the same task as before. */
   private async inCrowd(count: number, steps: readonly Step[]): Promise<void> {
     const { trial, crowd, current } = this;
-    for (let place = 0; place < (count || crowd.length) && !trial.isBroken; place++) {
-      if (count > 0) crowd.push(await trial.add(trial.delegations.length + 1, CROWDED));
+    for (let place = 0; place < (count || crowd.length) && !trial.hasFailed; place++) {
+      if (count > 0) crowd.push(await trial.delegations.add(trial.delegations.all.length + 1, CROWDED));
       this.current = crowd.at(count > 0 ? -1 : place) ?? current;
       this.mark();
       await this.run(steps);
@@ -141,24 +144,24 @@ class Scene {
   private async isSeen(sight: Sight): Promise<boolean> {
     const { trial, before, current } = this;
     const { task, agent, witness } = current;
-    const listed = () => trial.list([current]).then(() => witness.account.listed);
+    const listed = () => trial.driver.list([current]).then(() => witness.account.listed);
     switch (sight) {
       case 'the budget is held':
-        return this.stays(() => trial.holds(current));
+        return this.stays(() => trial.driver.isBudgetHeld(current));
       case 'the budget is free':
-        return trial.comes(async () => !(await trial.holds(current)));
+        return trial.eventually(async () => !(await trial.driver.isBudgetHeld(current)));
       case 'the budget stays free':
-        return this.stays(async () => !(await trial.holds(current)));
+        return this.stays(async () => !(await trial.driver.isBudgetHeld(current)));
       case 'it asks for compensation':
-        return trial.comes(async () => task.questions > before.questions);
+        return trial.eventually(async () => task.questions > before.questions);
       case 'it cancels the task':
-        return trial.comes(async () => task.cancels > before.cancels);
+        return trial.eventually(async () => task.cancels > before.cancels);
       case 'it cancels the task that became of the question':
-        return trial.comes(async () => [...task.strays.values()].includes(true));
+        return trial.eventually(async () => [...task.strays.values()].includes(true));
       case 'it reads the new card':
-        return trial.comes(async () => agent.cards.served === agent.cards.card);
+        return trial.eventually(async () => agent.cards.served === agent.cards.card);
       case 'it has placed the order once':
-        return trial.comes(async () => task.orders === 1);
+        return trial.eventually(async () => task.orders === 1);
       case 'it has never asked for compensation':
       case 'it has used one key':
         return this.stays(async () => true);
@@ -173,20 +176,20 @@ class Scene {
       case 'it lists the obligation as pending':
         return this.stays(async () => ['open', 'escalated'].includes(String(await listed())));
       case 'it lists the obligation as escalated':
-        return trial.comes(async () => (await listed()) === 'escalated');
+        return trial.eventually(async () => (await listed()) === 'escalated');
       case 'it lists the obligation as written off':
-        return trial.comes(async () => (await listed()) === 'written_off');
+        return trial.eventually(async () => (await listed()) === 'written_off');
       case 'it lists the obligation as discharged':
-        return trial.comes(async () => ['discharged', 'incomplete'].includes(String(await listed())));
+        return trial.eventually(async () => ['discharged', 'incomplete'].includes(String(await listed())));
       case 'it lists the references of the receipt':
-        return trial.comes(async () => (await listed()) === 'discharged');
+        return trial.eventually(async () => (await listed()) === 'discharged');
     }
   }
 
   private async stays(isSo: () => Promise<boolean>, times = STAYS): Promise<boolean> {
-    for (let tries = 0; tries < times && !this.trial.isBroken; tries++) {
+    for (let tries = 0; tries < times && !this.trial.hasFailed; tries++) {
       if (!(await isSo())) return false;
-      await this.trial.work();
+      await this.trial.driver.work();
     }
     return isSo();
   }

@@ -10,11 +10,15 @@ interface Row {
   readonly references?: readonly string[] | undefined;
 }
 
-type Side = 'delegator' | 'organization' | 'operator';
-type Writer = (role: Side, body: ObservationBody) => Observation;
+export type Side = 'delegator' | 'organization' | 'operator';
+export type Writer = (role: Side, body: ObservationBody) => Observation;
 
 const isFreeing = (says: Testimony): boolean => says === 'reversed' || says === 'nothing';
 
+/**
+ * Owns the account of one delegation. The driver and the mock agent call it in the order in which things happen, and every observation
+ * that a monitor reads passes through `say`. It leaves out repeats that could not change the account.
+ */
 export class DelegationWitness {
   account = NO_DELEGATION;
   private readonly write: Writer;
