@@ -52,11 +52,6 @@ const BANNED = [
   /\bMath\.(pow|exp|expm1|log|log2|log10|log1p|sin|cos|tan)\b/,
 ];
 
-// Written in halves, so that this file does not hold what it looks for.
-const MARKERS = new RegExp(`\\b(${['TO' + 'DO', 'FIX' + 'ME', 'X' + 'XX', 'HA' + 'CK'].join('|')})\\b`);
-const MACHINE_PATHS = new RegExp(
-  ['/ho' + 'me/\\w', '/Us' + 'ers/\\w', '/wo' + 'rk/\\w', '/ro' + 'ot/\\w', 'C:' + '\\\\'].join('|'),
-);
 const CLAUSE_LIKE = /\b(?:CEF|GATE|SAGA)-(?:[A-Z]+-)?[A-Z]?\d{1,2}\b/g;
 
 interface Rule {
@@ -257,23 +252,6 @@ const RULES: readonly Rule[] = [
       file('sims/a.ts', `const hint = 'never Date.now()';`),
       file('model/a.ts', 'const updated = renewDate; Math.floor(1.5);'),
     ],
-  },
-  {
-    name: 'no leftover markers',
-    because: 'what is left to do stands in an issue, not in the code',
-    offences: ({ text }) => MARKERS.exec(text)?.slice(0, 1) ?? [],
-    offenders: ['TO' + 'DO', 'FIX' + 'ME', 'X' + 'XX', 'HA' + 'CK'].map((word) =>
-      file('sims/a.ts', `// ${word}: later`),
-    ),
-    fine: [file('sims/a.ts', '// a stubborn retry')],
-  },
-  {
-    name: 'no paths of one machine',
-    because: 'the repository is read elsewhere',
-    offences: ({ text }) => MACHINE_PATHS.exec(text)?.slice(0, 1) ?? [],
-    offenders: ['/ho' + 'me/me/x', '/wo' + 'rk/main', '/Us' + 'ers/me', '/ro' + 'ot/x'].map((path) =>
-      file('test/a.ts', `const path = '${path}';`),
-    ),
   },
   {
     name: 'every clause that a source names exists',

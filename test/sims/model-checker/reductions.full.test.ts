@@ -1,5 +1,5 @@
 /** Every reduction against the plain search, over drafts and bounds that nobody chose. */
-import { fc, test as law } from '@fast-check/vitest';
+import { fc } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
@@ -15,6 +15,11 @@ import { actOf } from './acts.ts';
 
 const BY_STEP = PROPERTIES.filter(isJudgedByStep);
 const MOST = 50_000;
+const REDUCTIONS = [
+  { symmetry: true, deadMessages: false },
+  { symmetry: false, deadMessages: true },
+  { symmetry: true, deadMessages: true },
+] as const;
 
 function verdicts(name: string, bounds: CompositeBounds, reduced: { symmetry: boolean; deadMessages: boolean }) {
   const draft = parseDraft(name);
@@ -43,23 +48,24 @@ const anyDraft = fc.constantFrom(
 );
 
 describe('symmetry and forgotten messages', () => {
-  law.prop([anyDraft, anyBounds], { numRuns: sizeOf({ sample: 3, whole: 12 }) })(
-    'change no verdict, whatever the draft and the bounds',
-    (name, bounds) => {
+  test('change no verdict, whatever the draft and the bounds', () => {
+    const numRuns = sizeOf({ sample: 3, whole: 12 });
+    let comparisons = 0;
+    const keepsVerdicts = fc.property(anyDraft, anyBounds, (name, bounds) => {
       const plain = verdicts(name, bounds, { symmetry: false, deadMessages: false });
-      if (plain.ended !== 'complete') return;
-      for (const reduced of [
-        { symmetry: true, deadMessages: false },
-        { symmetry: false, deadMessages: true },
-        { symmetry: true, deadMessages: true },
-      ]) {
+      /** A search that was cut short has no verdicts to compare, so another draft and other bounds are drawn. */
+      fc.pre(plain.ended === 'complete');
+      for (const reduced of REDUCTIONS) {
         const { states, ...rest } = verdicts(name, bounds, reduced);
         const { states: all, ...same } = plain;
         expect(rest).toEqual(same);
         expect(states).toBeLessThanOrEqual(all);
+        comparisons++;
       }
-    },
-  );
+    });
+    fc.assert(keepsVerdicts, { numRuns });
+    expect(comparisons).toBe(numRuns * REDUCTIONS.length);
+  });
 });
 
 describe('a log whose accesses are split into request, effect and reply', () => {

@@ -61,24 +61,42 @@ const OMISSIONS = MACHINES.flatMap((kind) =>
 );
 
 /** This compares the engines. The drafts that were written to mislead the prover are all in test/sims/wrong-models/. */
-test.each(['published', ...sampleOf(MUTANTS, 16), ...sampleOf(OTHER_READINGS, 24), ...sampleOf(OMISSIONS, 80)])(
-  '%s',
-  (name) => {
-    const draft = named(name);
-    expect(provedOf(draft, refutedOf(draft))).toEqual([]);
-  },
-);
+describe('named drafts', () => {
+  const names = ['published', ...sampleOf(MUTANTS, 16), ...sampleOf(OTHER_READINGS, 24), ...sampleOf(OMISSIONS, 80)];
+  const refutedDrafts: string[] = [];
 
-test.each(sampleOf(DELEGATION_MUTATIONS, 6))('gate-reference+$id', ({ id, example = 'purchase' }) => {
-  const [draft, act] = [orThrow(id, GATE_FAMILY.parse(`gate-reference+${id}`)), delegationFrom(taskExample(example))];
-  const system = new DelegationSystem(draft);
-  const { failing } = new Campaign(system, { act, scenarios: DELEGATION_SCENARIOS, seed: '1' }).block(0, 3_000, false);
-  expect(
-    provedAmong(
-      provableGate(draft, [act]),
-      failing.map((each) => each.property),
-    ),
-  ).toEqual([]);
+  test.each(names)('%s', (name) => {
+    const draft = named(name);
+    const refuted = refutedOf(draft);
+    expect(provedOf(draft, refuted)).toEqual([]);
+    if (refuted.length > 0) refutedDrafts.push(name);
+  });
+
+  /** Of a draft without a refuted property, the prover is asked nothing. */
+  test('enough of them have a refuted property', () => {
+    expect(refutedDrafts.length).toBeGreaterThanOrEqual(5);
+  });
+});
+
+describe('mutations of the gate', () => {
+  const refutedMutations: string[] = [];
+
+  test.each(sampleOf(DELEGATION_MUTATIONS, 6))('gate-reference+$id', ({ id, example = 'purchase' }) => {
+    const [draft, act] = [orThrow(id, GATE_FAMILY.parse(`gate-reference+${id}`)), delegationFrom(taskExample(example))];
+    const system = new DelegationSystem(draft);
+    const { failing } = new Campaign(system, { act, scenarios: DELEGATION_SCENARIOS, seed: '1' }).block(
+      0,
+      3_000,
+      false,
+    );
+    const refuted = failing.map((each) => each.property);
+    expect(provedAmong(provableGate(draft, [act]), refuted)).toEqual([]);
+    if (refuted.length > 0) refutedMutations.push(id);
+  });
+
+  test('enough of them have a refuted property', () => {
+    expect(refutedMutations.length).toBeGreaterThanOrEqual(3);
+  });
 });
 
 const FILES = [
@@ -104,19 +122,32 @@ const WITHOUT_THEOREM_1 = [
   '../../examples/drafts/try-confirm-cancel.ts',
 ];
 
+function draftIn(file: string): Draft {
+  const [name, extension] = file.split(/\.(?=\w+$)/) as [string, string];
+  const { open: _, ...draft } = draftOf(name, extension);
+  return draft;
+}
+
 describe('draft files', () => {
   const rightFiles: string[] = [];
+  const refutedFiles: string[] = [];
   const others = FILES.filter((file) => !WITHOUT_THEOREM_1.includes(file));
+  const sampled = [...WITHOUT_THEOREM_1, ...sampleOf(others, 12)].map((file) => ({ file, draft: draftIn(file) }));
+  /** The prover does not take a draft that needs the generic engine, so such a file gets no test. */
+  const comparable = sampled.filter(({ draft }) => draft.written?.isOpen !== true);
 
-  test.each([...WITHOUT_THEOREM_1, ...sampleOf(others, 12)])('%s', (file) => {
-    const { open: _, ...draft } = draftOf(...(file.split(/\.(?=\w+$)/) as [string, string]));
-    if (draft.written?.isOpen) return;
+  test.each(comparable)('$file', ({ file, draft }) => {
     const refuted = refutedOf(draft);
     expect(provedOf(draft, refuted)).toEqual([]);
+    if (refuted.length > 0) refutedFiles.push(file);
     /** The drafts in `unbounded/` are wrong only beyond the bounds of the search. */
     if (refuted.length > 0 || file.startsWith('unbounded')) return;
     rightFiles.push(file);
     expect(provedOf(draft, ['T1'])).toEqual(WITHOUT_THEOREM_1.includes(file) ? [] : ['T1']);
+  });
+
+  test('enough of them have a refuted property', () => {
+    expect(refutedFiles.length).toBeGreaterThanOrEqual(3);
   });
 
   test('enough of them are right', () => {
