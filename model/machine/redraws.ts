@@ -3,6 +3,7 @@ import type { AnyStateMachine } from 'xstate';
 import { isObject } from '../input.ts';
 import { NameRefused } from './chart-names.ts';
 import { copyOf, type Redrawing, redraw } from './redraw.ts';
+import { redrawSitesIn } from './redraw-sites.ts';
 import { placeOfCall, remarksIn } from './surplus.ts';
 import { partsOf } from './written-parts.ts';
 
@@ -33,10 +34,6 @@ function isSame(a: unknown, b: unknown): boolean {
   return a.length === b.length && a.every((item, index) => isSame(item, b[index]));
 }
 
-/** A call that is a statement cannot be one of two alternatives, so it is meant to apply. One that this misses is refused. */
-const AS_STATEMENT = /(?:[;{})]|\belse)\s*(?:\w+\.)?redraw\(/;
-const COMMENTS = /\/\/.*|\/\*[\s\S]*?\*\//g;
-
 export class Redraws {
   private readonly given: AnyStateMachine;
   private readonly copy: typeof copyOf;
@@ -45,10 +42,14 @@ export class Redraws {
   private readonly notes = new Set<string>();
   /** Each call begins with the result of the one before. */
   private readonly isChained: boolean;
+  /** How many calls in the source have a result that is kept, and may so be alternatives. */
+  private readonly maxAlternatives: number;
 
   /** `source`: the code of the author's function. */
   constructor(given: AnyStateMachine, source: string, copy = copyOf) {
-    this.isChained = AS_STATEMENT.test(source.replace(COMMENTS, ''));
+    const { hasStatement, kept } = redrawSitesIn(source);
+    this.isChained = hasStatement;
+    this.maxAlternatives = hasStatement ? 0 : kept;
     this.given = given;
     this.copy = copy;
   }
@@ -78,14 +79,15 @@ export class Redraws {
   }
 
   /**
-   * The warnings, given the machine that the function has returned. A result that is not used may be an alternative, or a change that
-   * was meant to apply too. Nothing tells which, so this throws `NameRefused` unless both readings give the same chart.
+   * The warnings, given the machine that the function has returned. If the function keeps every result, those that it does not return
+   * are alternatives. Otherwise an unused result may be a change that was meant to apply, so this throws `NameRefused` if that is lost.
    */
   notesFor(returned: AnyStateMachine): readonly string[] {
     const others = [...this.calls.values()].filter(({ machine }) => machine.config !== returned.config);
     const unused = others.find(({ isRead }) => !isRead);
     const isEndOfChain = this.isChained && this.machines.at(-1)?.config === returned.config;
-    if (unused !== undefined && !isEndOfChain && !this.hasAllChanges(returned))
+    const areAlternatives = this.calls.size <= this.maxAlternatives;
+    if (unused !== undefined && !isEndOfChain && !areAlternatives && !this.hasAllChanges(returned))
       throw refusal(
         `the result of redraw()${unused.place} is not used, so its change would be lost`,
         'make all changes in one redraw(), and return it; of two alternatives, call only the one that is meant',

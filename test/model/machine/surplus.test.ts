@@ -70,6 +70,31 @@ test.each<[string, (given: Given) => unknown]>([
   expect(() => changed((given) => drop(given) && createMachine({ ...GIVEN.machine.config } as never))).toThrow(refusal);
 });
 
+test.each([
+  ['first', ['x'], 1],
+  ['second', ['y'], 1],
+  ['given', [], 2],
+] as const)(
+  'a function may keep alternatives and return the %s machine, as in release 0.6.0',
+  (choice, tags, count) => {
+    const { role, notes } = changed(({ redraw, machine }) => {
+      const first = redraw(tagging('x'));
+      return { first, second: redraw(tagging('y')), given: machine }[choice];
+    });
+    expect(role.machine.root.tags).toEqual(tags);
+    expect(notes).toEqual(Array(count).fill(expect.stringContaining('its change has no effect')));
+  },
+);
+
+test('a redraw that is dropped beside kept alternatives is still refused', () => {
+  const forgetful = ({ redraw, role }: Given): unknown => {
+    const alternatives = [redraw(tagging('x')), redraw(tagging('y'))];
+    role === 'child' && redraw(tagging('z'));
+    return alternatives[0];
+  };
+  expect(() => changed(forgetful)).toThrow('would be lost');
+});
+
 test('two functions in one redraw both count', () => {
   expect(changed(({ redraw }) => (redraw as Untyped)(tagging('x'), tagging('y'))).role.machine.root.tags).toEqual([
     'x',
