@@ -31,6 +31,9 @@ export class Unanswered extends CouldNotRun {
   }
 }
 
+/** The implementation still runs, but the time for its response is over. */
+export class TimedOut extends Unanswered {}
+
 /**
  * What the case is about was not shown: its trigger never came, or the harness could not do or see what it needs. The
  * message says why, and what to do. The case is reported as "not judged" (exit 2), unless one of its checks has failed.

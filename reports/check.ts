@@ -65,6 +65,10 @@ export const checkSchema = z.strictObject({
   why: text,
   shows: z.array(evidenceSchema).max(1_000),
   followsFrom: text.optional().describe('It would be required, and is left out because this check has failed.'),
+  errorOf: z
+    .enum(['target', 'adapter', 'harness'])
+    .optional()
+    .describe('The check could not run, by the fault of this part.'),
 });
 export type Check = Plain<typeof checkSchema>;
 

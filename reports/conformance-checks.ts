@@ -33,6 +33,7 @@ export function conformanceChecks(result: ConformanceResult): readonly Check[] {
     why,
     shows,
     ...('followsFrom' in verdict && verdict.followsFrom !== undefined ? { followsFrom: verdict.followsFrom } : {}),
+    ...(verdict.verdict === 'could not run' && verdict.fault !== 'limit' ? { errorOf: verdict.fault } : {}),
   });
   const checks = [
     ...result.clauses.map((clause) =>
@@ -98,7 +99,7 @@ function foundByCase({ found, stuck }: RandomResult): Pick<Check, 'followsFrom'>
 function randomVerdict({ found, stuck, runs, requested }: RandomResult): CheckVerdict {
   if (found.length > 0) return { verdict: 'failed' };
   if (stuck !== null) return { verdict: 'could not run', ...stuck };
-  if (runs < requested) return { verdict: 'could not run', fault: 'harness', why: 'not all were run' };
+  if (runs < requested) return { verdict: 'could not run', fault: 'limit', why: 'not all were run' };
   return { verdict: 'passed' };
 }
 
@@ -115,7 +116,7 @@ function randomWhy({ found, stuck, runs, requested, kept, seed }: RandomResult):
 }
 
 /** A limit of the run says nothing about the sink. */
-export const stuckWhy = ({ fault, why }: { readonly fault: Fault; readonly why: string }): string =>
+const stuckWhy = ({ fault, why }: { readonly fault: Fault; readonly why: string }): string =>
   fault === 'limit' ? `not judged: ${why}` : `could not run, by fault of the ${fault}: ${why}`;
 
 function asProperty({ verdict }: CheckVerdict): PropertyVerdict {

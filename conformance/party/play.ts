@@ -65,6 +65,8 @@ export interface Played {
   readonly result: CaseResult;
   /** Up to the one that has failed. */
   readonly steps: readonly ComparedStep[];
+  /** It has failed because a response did not come in time. */
+  readonly hasTimedOut: boolean;
   /** The program's own log and all messages, unless the test has passed. */
   readonly transcript: { readonly log: string; readonly messages: string } | undefined;
   /** With `--power-loss`: what its cuts have lost. */
@@ -119,6 +121,7 @@ export class Player {
     const { result, power } = await runOnce(row, this.role, { ...settings, heard }, this.notes, 1);
     for (const field of seen.trial?.comparison.state.hidden ?? []) this.hiddenFields.add(field);
     for (const field of seen.trial?.comparison.state.unknown ?? []) this.unknownFields.add(field);
-    return { test, result, steps: seen.trial?.steps ?? [], transcript: seen.transcript, power };
+    const { steps = [], hasTimedOut = false } = seen.trial ?? {};
+    return { test, result, steps, hasTimedOut, transcript: seen.transcript, power };
   }
 }

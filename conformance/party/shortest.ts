@@ -21,9 +21,6 @@ export function upToFailure(tested: TestedRole, path: Path, played: Played): Fai
   return { path: shorter, played: { ...played, test } };
 }
 
-/** Each try that fails in the same way would cost the whole timeout. */
-const hangs = ({ played }: Failed): boolean => played.result.failed.some(({ saw }) => saw.startsWith('no answer'));
-
 export async function shortest(tested: TestedRole, player: Player, first: Failed): Promise<Failed> {
   const { suite } = tested;
   const tried = new Set<string>();
@@ -46,7 +43,8 @@ export async function shortest(tested: TestedRole, player: Player, first: Failed
     all.filter(({ transition }) => transition === first.path.transition),
     first,
   );
-  if (hangs(best)) return best;
+  /** Each further try that failed in the same way would cost the whole timeout. */
+  if (best.played.hasTimedOut) return best;
   /** What the program gets wrong may depend on steps long before, so steps are also taken out: many at first, then single ones. */
   const limit = tried.size + MAX_TRIES;
   for (let count = Math.max(1, best.path.length >> 1); count > 0; count = count > 4 ? count >> 1 : count - 1)

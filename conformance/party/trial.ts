@@ -3,7 +3,7 @@
 import { AdapterTrial } from '../../harness/adapter-trial.ts';
 import type { Incarnations } from '../../harness/process/incarnations.ts';
 import type { Identity, TrialOptions } from '../../harness/trial.ts';
-import { CouldNotRun, NotJudged, Unanswered } from '../../io/could-not-run.ts';
+import { CouldNotRun, NotJudged, TimedOut, Unanswered } from '../../io/could-not-run.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import type { ScheduleStep } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
@@ -19,6 +19,8 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
   readonly party: string;
   readonly comparison: Comparison;
   readonly steps: ComparedStep[] = [];
+  /** The test has failed because a response did not come in time. */
+  hasTimedOut = false;
 
   constructor(options: TrialOptions, party: string, comparison: Comparison) {
     super(options, { properties: [], telling: { isShown: () => true } });
@@ -89,6 +91,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
         ? answer.result
         : `it answers ${method} with an error: ${excerpt(answer.message)}`;
     } catch (error) {
+      if (error instanceof TimedOut) this.hasTimedOut = true;
       if (error instanceof Unanswered) return error.message;
       if (!(error instanceof CouldNotRun) || error.fault !== 'adapter') throw error;
       const { subject, happened } = this.comparison.unanswered(stimulus);

@@ -4,7 +4,7 @@
  */
 
 import type * as z from 'zod';
-import { CouldNotRun, NotReached, Unanswered } from '../../io/could-not-run.ts';
+import { CouldNotRun, NotReached, TimedOut, Unanswered } from '../../io/could-not-run.ts';
 import { thrownText } from '../../io/thrown.ts';
 import {
   type Answer,
@@ -308,7 +308,7 @@ export class Incarnations<M extends Methods> {
     this.openCalls--;
     if (reply.kind === 'silence') {
       const soFar = reply.soFar === undefined ? '' : `: ${reply.soFar}`;
-      throw new Unanswered(`no answer to ${method} in ${patience} ms${soFar}${this.lastWords()}`);
+      throw new TimedOut(`no answer to ${method} in ${patience} ms${soFar}${this.lastWords()}`);
     }
     if (reply.kind === 'gone') {
       if (this.isDown) return { kind: 'crashed' };

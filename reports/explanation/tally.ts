@@ -6,11 +6,11 @@ export const OUTCOMES = ['failed', 'passed', 'skipped', 'not judged', 'error'] a
 export type Outcome = (typeof OUTCOMES)[number];
 
 /** `skipped`: it does not apply, or does not count. `not judged`: also not exercised. `error`: it could not run. */
-export function outcomeOf({ required, verdict, why }: Check): Outcome {
+export function outcomeOf({ required, verdict, errorOf }: Check): Outcome {
   if (verdict === 'held') return 'passed';
   if (!required) return 'skipped';
   if (verdict === 'violated') return 'failed';
-  return why.startsWith('could not run') ? 'error' : 'not judged';
+  return errorOf === undefined ? 'not judged' : 'error';
 }
 
 const badnessOf = ({ required, verdict }: Check): number =>

@@ -8,6 +8,7 @@ import type { Check } from '../check.ts';
 import type { Conclusion } from '../checks.ts';
 import type { Report } from '../report.ts';
 import type { Build, Job } from './identity.ts';
+import { withErrorMarked } from './unmarked-errors.ts';
 import { withMarks } from './unmarked-timelines.ts';
 
 export const EVENTS_FORMAT = 'composite-finality/events';
@@ -109,7 +110,7 @@ export function subjectOf({ header, about }: RunRecord): string {
 
 /** The checks of a run. A run that never ended gets one more check, which is required and was not judged. */
 export function checksOfRun({ header, checks: stored, end }: RunRecord): readonly Check[] {
-  const checks = stored.map((check) => withMarks(check, header.release));
+  const checks = stored.map((check) => withErrorMarked(withMarks(check, header.release), header.release));
   if (end !== null && end.conclusion !== 'part') return checks;
   const why =
     end === null ? 'the run has no end: it was killed, or is still going on' : 'one shard: merge it with the others';

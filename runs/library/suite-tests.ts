@@ -107,9 +107,9 @@ export class SuiteTests {
       suite === 'schedules' || result.cases.some(({ id }) => id === name);
     const checks = conformanceChecks(result).filter(isOwn);
     const problems = [...causesOf(checks).map((cause) => this.explanationOf(cause, test)), ...openMessages(checks)];
-    const mayWaitForTimer = areTimersFake() && problems.some((text) => /no answer|not started|were over/.test(text));
-    if (problems.length > 0)
-      return { is: 'failed', text: [...problems, ...(mayWaitForTimer ? [FAKE_TIMERS] : [])].join('\n\n') };
+    /** A timer that never fires can show as any failure: a missing response, a missing retry, or a start that does not end. */
+    const hints = areTimersFake() ? [FAKE_TIMERS] : [];
+    if (problems.length > 0) return { is: 'failed', text: [...problems, ...hints].join('\n\n') };
     if (checks.some(({ verdict }) => verdict === 'held')) return { is: 'passed', text: '' };
     const [first] = checks;
     return {

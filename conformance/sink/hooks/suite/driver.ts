@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import type { TrialOptions } from '../../../../harness/trial.ts';
 import { preciseTime, sleep } from '../../../../io/clock.ts';
 import { Unanswered } from '../../../../io/could-not-run.ts';
-import { formOf, hear } from '../../../../kit/hooks/wire.ts';
+import { formOf, hear, type Transport } from '../../../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, hookFor, type Outcome } from '../../../../kit/sink/hooks.ts';
 import {
   type Answered,
@@ -135,7 +135,13 @@ export class HooksDriver {
     if (hook === 'release' && order.phase !== 'released') order.phase = 'releasing';
     const call = callFor(hook, order.call, rig.canReserve);
     transcript?.note('>', { hook: name, fields: Object.fromEntries(new URLSearchParams(formOf(call))) });
-    const ended = hear(rig.connection.send, hook, call, TIMEOUT_MS);
+    const send: Transport = (_hook, _call, timeout) => {
+      timeout.addEventListener('abort', () => {
+        called.hasTimedOut = true;
+      });
+      return rig.connection.send(hook, call, timeout);
+    };
+    const ended = hear(send, hook, call, TIMEOUT_MS);
     const called: Called = { hook, order, phaseBefore, plan, sent: [], ended };
     history.calls.push(called);
     history.events.push({ type: 'call', called });

@@ -46,6 +46,8 @@ export interface Called extends Partial<Heard> {
   readonly ended: Promise<unknown>;
   /** In real ms. */
   endedAt?: number;
+  /** The time for its response was over before one came. */
+  hasTimedOut?: true;
 }
 
 export type Answered = Called & Heard;

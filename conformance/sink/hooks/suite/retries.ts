@@ -25,4 +25,4 @@ export function mayBeRecovering({ calls, outageEndedAt }: History, now: number):
 }
 
 export const isMute = ({ calls }: History): boolean =>
-  calls.length >= SILENT_CALLS && calls.every(({ why, sent }) => why?.startsWith('no answer') && sent.length === 0);
+  calls.length >= SILENT_CALLS && calls.every(({ hasTimedOut, sent }) => hasTimedOut === true && sent.length === 0);
