@@ -4,14 +4,15 @@
  */
 import { isLastingWrite, type LastingWrite, nameOfWrite, senderOf, writesFor } from '../history/edges.ts';
 import { type CallEvent, CLIENT, type Event, orderCountIn } from '../history/events.ts';
-import { timeOf } from '../history/time.ts';
+import { sentAt, timeOf } from '../history/time.ts';
 import type { EDGES } from './edge-causes.ts';
 import { type FailureContext, faultText } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { advise } from './reasons.ts';
 
-const MAX_WRITES = 3;
-/** The first screen of a report has so many calls and deliveries beside those of the cause. */
+/** A sentence names at most so many writes. */
+const MAX_WRITES = 2;
+/** The first screen of a report has so many calls and deliveries, and so many writes, beside those of the cause. */
 const MAX_MESSAGES = 8;
 
 interface Pattern {
@@ -59,7 +60,7 @@ export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly La
 
   const tries = calls.filter(({ place }) => place === trace.hit?.place).slice(0, 2);
   const betweenServices = calls.filter(({ sort }) => sort === 'call' || sort === 'deliver').slice(0, MAX_MESSAGES);
-  for (const call of [...pattern.culprits, ...tries, ...betweenServices, ...writes.slice(-2 * MAX_WRITES)])
+  for (const call of [...pattern.culprits, ...tries, ...betweenServices, ...writes.slice(-MAX_MESSAGES)])
     failure.mentioned.add(call);
   const lacks =
     missing.length === 0 ? '' : `Unlike without faults, ${listOf(missing.map(({ name }) => name))} never took effect`;
@@ -156,12 +157,13 @@ function neverPublished({ hit, writes, missing }: Trace): Pattern | undefined {
   return { code: 'edge/never-published', text: `${nameOfWrite(write)} took effect`, service, culprits: [write] };
 }
 
-/** An instance has read from a store, a concurrent request has then written there, and the instance has made the same write. */
+/** An instance has read from a store and was held there. A concurrent request has made a write, and the instance then the same. */
 function raced({ events, calls, hit, writes }: Trace): Pattern | undefined {
   const injection = events.find((event) => event.type === 'note' && event.party === CLIENT && event.isInjection);
   if (hit !== undefined || injection === undefined) return undefined;
-  const writesSince = writes.filter((write) => write.isStatement && timeOf(write) > timeOf(injection));
-  for (const second of writesSince.toReversed()) {
+  const held = calls.find((call) => sentAt(call) < timeOf(injection) && timeOf(call) > timeOf(injection));
+  const writesSince = writes.filter((write) => write.to === held?.to && timeOf(write) > timeOf(injection));
+  for (const second of writesSince.filter(({ from }) => from === held?.from)) {
     const first = writesSince.find(
       (each) => timeOf(each) < timeOf(second) && nameOfWrite(each) === nameOfWrite(second),
     );
@@ -180,7 +182,7 @@ function raced({ events, calls, hit, writes }: Trace): Pattern | undefined {
 
 function halfDone({ hit, writes, missing }: Trace): Pattern | undefined {
   if (hit === undefined || missing.length === 0 || writes.length === 0) return undefined;
-  const text = `${listOf(writes.map(nameOfWrite))} took effect`;
+  const text = `${listOf(writes.map(nameOfWrite).toReversed())} took effect`;
   return { code: 'edge/half-done', text, culprits: writes.slice(-1) };
 }
 

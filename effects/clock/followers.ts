@@ -13,6 +13,8 @@ const MAX_LOOKS = 400;
 const OVERDUE_MS = 200;
 /** Deadlines that are so close have no order that a program could rely on. */
 const SAME_MOMENT_MS = 5;
+/** No supervisor minds a sign of life that is late by less. */
+const LATE_MS = SECOND;
 /** A wait past the library is held against a program if so much time passes during it. */
 const UNSEEN_WAIT_MS = 5 * SECOND;
 /** Turns of the event loop in which the harness accepts, reads and passes on what a process has sent. */
@@ -45,11 +47,15 @@ interface Follower {
   readonly threads: Map<number, Watched>;
   /** Undefined until it is known that the process has loaded its program. */
   isStore?: boolean;
+  readonly parent: number;
   /** It is not watched any more. */
   isHousekeeping?: boolean;
 }
 
-type Sleeper = Sleep & { readonly thread: Thread; readonly isOfStore: boolean };
+type Sleeper = Sleep & { readonly thread: Thread; readonly isOfStore: boolean; readonly lengthMs: number };
+
+/** Field 4 of its `stat`, which is the second after its name. */
+const parentOf = (pid: number): number => Number(procFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[1]);
 
 export class Followers {
   readonly clock: SharedClock;
@@ -76,7 +82,8 @@ export class Followers {
   }
 
   add(pid: number | undefined): void {
-    if (pid !== undefined && !this.processes.has(pid)) this.processes.set(pid, { threads: new Map() });
+    if (pid !== undefined && !this.processes.has(pid))
+      this.processes.set(pid, { threads: new Map(), parent: parentOf(pid) });
   }
 
   /**
@@ -115,13 +122,18 @@ export class Followers {
   /** As they were at the last look. */
   private get sleepers(): readonly Sleeper[] {
     return [...this.processes.values()].flatMap(({ threads, isStore = false }) =>
-      [...threads.values()].flatMap(({ thread, sleep }) => (sleep ? { ...sleep, thread, isOfStore: isStore } : [])),
+      [...threads.values()].flatMap(({ thread, sleep, measured }) =>
+        sleep ? { ...sleep, thread, isOfStore: isStore, lengthMs: measured?.lengthMs ?? Infinity } : [],
+      ),
     );
   }
 
   /**
    * One jump may pass several deadlines, such as that of a worker's sleep and that of its watchdog. So the sleepers that are due
    * are woken one moment after another, and each finishes its work before the next notices the jump. The stores come first.
+   *
+   * A parent process whose sleep is late by more than its length comes last. It may check its children every second, as the master of
+   * gunicorn does, and without the jump it would have seen all their signs of life.
    */
   private async wakeInOrder(isOver: () => boolean): Promise<void> {
     const { clock } = this;
@@ -130,7 +142,11 @@ export class Followers {
     const isFirst = ({ deadline, keepsTimers, isOfStore }: Sleeper) => (deadline <= now ? isOfStore : keepsTimers);
     this.remindLater(sleepers.filter(({ deadline }) => deadline > now));
     const due = sleepers.filter(({ deadline, isOfStore }) => deadline <= now && !isOfStore);
-    const groups = [sleepers.filter(isFirst), ...byMoment(due)];
+    const parents = new Set([...this.processes.values()].map(({ parent }) => parent));
+    const isLateParent = ({ thread, deadline, lengthMs }: Sleeper) =>
+      parents.has(thread.pid) && now - deadline > Math.max(lengthMs, LATE_MS);
+    const inTime = due.filter((sleeper) => !isLateParent(sleeper));
+    const groups = [sleepers.filter(isFirst), ...byMoment(inTime), ...byMoment(due.filter(isLateParent))];
     for (const [index, group] of groups.entries()) {
       const stillAsleep = this.stillAsleepOf(group);
       if (stillAsleep.length === 0) continue;

@@ -23,6 +23,7 @@ export interface Host {
     callerOf(socket: Socket): Instance;
     senderOf(socket: Socket): string | undefined;
   };
+  readonly outputs: { unrecordedCount: number };
   readonly unseen: Unseen[];
   readonly lookups: Lookups;
   readonly root: { readonly points: readonly Point[] } | undefined;

@@ -36,6 +36,7 @@ export async function passStatement(
   if (host.isTrying && isIgnored) host.lookups.find(service.place);
   const isRecorded = host.isTrying || host.phase !== undefined || host.isRecordingStatements;
   const mayBeRoutine = host.polls.isLearningRoutine && hasRoutine(host.deployment.callerOf(near), host);
+  if (isIgnored || !isRecorded) host.outputs.unrecordedCount++;
   if (isIgnored || !(isRecorded || mayBeRoutine)) return void (await statement.send(true));
 
   const caller = host.deployment.callerOf(near);
@@ -70,7 +71,7 @@ function namedByEdge(named: Named, { service: caller }: Instance, store: Install
   const withEdge = (name: string) => onEdge(caller.name, store.name, name);
   return {
     ...named,
-    call: withEdge(call),
+    call: withEdge(store.kind === 'redis' ? named.label : call),
     identity: withEdge(identity),
     ...(transaction && { transaction: withEdge(transaction) }),
     ...(commit && { commit: { ...commit, call: withEdge(commit.call) } }),

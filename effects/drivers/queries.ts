@@ -4,7 +4,7 @@
  */
 
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import { jsonIn, placeholdersIn, pointedAt, type Values } from '../../io/values.ts';
+import { filledText, jsonIn, placeholdersIn, pointedAt, type Values } from '../../io/values.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import { placeOf } from '../file/lookups.ts';
 import { isLocal, type Route, routeOf, routeText, type Step } from '../file/spec.ts';
@@ -95,7 +95,8 @@ export async function askLocally(
     context.watchdog.watch(`the query of ${name}`, false);
     return context.until(database.query(name, sql, values));
   }
-  const text = await context.helper(name, run, values, 1, at);
+  const key = JSON.stringify([name, filledText(run, values), values('order'), values('id')]);
+  const text = await context.outputs.outputOf(key, () => context.helper(name, run, values, 1, at));
   return { text, json: jsonIn(text) };
 }
 
@@ -166,20 +167,20 @@ export async function logInAgain(session: Session, order: ClientOrder, loginPatt
 }
 
 /** Sends a query, and returns its response. A 404 means that the order has no items, but for an invariant it is an error. */
-export async function read(session: Session, order: ClientOrder): Promise<Pick<Answer, 'text' | 'json'>> {
+export async function read(session: Session, order: ClientOrder): Promise<Pick<Answer, 'status' | 'text' | 'json'>> {
   const list = session.requests.message(order, 'list').route;
   const first = await ask(session, order, 'list');
   const needsLogin = session.context.scheduler.isVirtual && isLoggedOut(first.status);
   if (needsLogin) await logInAgain(session, order, POSSIBLE_LOGIN);
   const { status, text, json } = needsLogin ? await ask(session, order, 'list') : first;
   const isInvariant = session.context.spec.always.some((each) => each === order.effect);
-  if (status === 404 && !isInvariant) return { text: '', json: undefined };
+  if (status === 404 && !isInvariant) return { status, text: '', json: undefined };
   if (status === null || outcomeOfStatus(status) !== 'ok')
     throw new CouldNotRun(
       'target',
       `${routeText(list)} got ${status === null ? 'no reply' : `an error: ${excerpt(text)}`}`,
     );
-  return { text, json };
+  return { status, text, json };
 }
 
 /** What the query of an invariant finds. `order.effect` is the invariant. */

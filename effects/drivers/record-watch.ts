@@ -51,6 +51,8 @@ export class RecordWatch {
     if (hasTurnEnded) this.lastTurnAtMs = passedMs;
     else if (passedMs < this.dueAtMs) return;
 
+    /** A false invariant may be one that time alone mends. */
+    if (this.falseSinceMs !== undefined) context.outputs.forget();
     const reading = await readMidway(context, observer);
     turns?.ignoreFilesSoFar();
     const repairMs = repairTimeOf(context.spec);

@@ -33,6 +33,7 @@ import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
+import { CommandOutputs } from './command-outputs.ts';
 import type { Deployment } from './deployment.ts';
 import { type ClientHistory, type Driver, EMPTY_RECORDING, type Recording } from './driver.ts';
 import { EventLog } from './event-log.ts';
@@ -86,6 +87,7 @@ export class RunContext {
   readonly supervisor: Supervisor = new Supervisor(this);
   readonly path: FaultPath = new FaultPath(this);
   readonly races: WorkerRaces = new WorkerRaces(this);
+  readonly outputs: CommandOutputs = new CommandOutputs(this);
   readonly polls: Polls;
   readonly lookups: Lookups;
   readonly provider: Provider;

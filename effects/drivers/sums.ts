@@ -53,6 +53,9 @@ async function valuesOf(session: Session, term: Term, customers: readonly Custom
     ]);
     if (byQuery.has(query)) continue;
     const answer = await read(session, order);
+    if (answer.status !== 404) lookups.find([...place, 'call']);
+    else
+      lookups.miss([...place, 'call'], `this term of ${term.name} got only 404: correct its path, or its "at"`, true);
     const all = itemsOfOrder({ ...route, where: {} }, answer, values);
     lookUpNames(place, route, all, lookups);
     const items = itemsOfOrder({ where: {}, ...route }, answer, values);

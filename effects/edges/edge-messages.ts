@@ -33,13 +33,14 @@ const FAULTS: Readonly<Record<MessageSort, readonly MessageFault[]>> = {
   ack: ['request-lost'],
 };
 
-const API_VERSION = /^v\d+$/;
+/** A word such as `v2` or `2pc`, which has a digit and is no id. */
+const WORD_WITH_DIGIT = /^(v\d+|\d[g-z][a-z]*)$/;
 
 /** A path or a routing key without its ids, which differ from run to run: `/debit/{account}/?`. */
 export const shapeOfName = (name: string, { withNames }: Host): string =>
   withNames(name)
     .replace(/[()]/g, '')
-    .replace(/[^/. ]+/g, (part) => (API_VERSION.test(part) ? part : shapeOfKey(part)));
+    .replace(/[^/. ]+/g, (part) => (WORD_WITH_DIGIT.test(part) ? part : shapeOfKey(part)));
 
 export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void> {
   const { caller, callee, sort, label, isGone, open } = message;

@@ -20,6 +20,8 @@ const COMPANION = / and ([^()]*)$/;
 /** In a system, a place begins with its edge: `orders>wallet POST /debit`. */
 const EDGE = /^([\w-]+)>([\w-]+) /;
 const STATEMENT = /^(?:[\w-]+>[\w-]+ )?(sql|redis)\((.*)\)$/s;
+/** On an edge, a command of Redis stands bare. It is in capitals like a method of HTTP, which a path follows. */
+const COMMAND_ON_EDGE = /^[\w-]+>[\w-]+ (?![A-Z]+ [/*])([A-Z].*)$/s;
 const EXCHANGE = /^(?:[\w-]+>[\w-]+ )?port\((\d+), (?:(order|shared|push|sequel)|\d+ bytes)\)$/;
 
 /** The id without its number, which is the same for all tries of one call: `charge.do#2` becomes `charge.do`. */
@@ -49,7 +51,7 @@ export const edgeAt = (place: string): string | undefined => EDGE.exec(place)?.[
 
 /** Undefined if the place is no statement. */
 export function statementAt(place: string): { readonly isSql: boolean; readonly label: string } | undefined {
-  const [, store, label] = STATEMENT.exec(place) ?? [];
+  const [, store, label = COMMAND_ON_EDGE.exec(place)?.[1]] = STATEMENT.exec(place) ?? [];
   return label === undefined ? undefined : { isSql: store === 'sql', label };
 }
 

@@ -23,6 +23,8 @@ export function withoutNeedlessFaults(points: readonly Point[], events: readonly
   const sentByCallee = (outer: CallEvent) => sentWithin(outer).filter(({ from }) => from === outer.receiver);
   const leadsToWrite = (call: CallEvent): boolean =>
     sentByCallee(call).some((inner) => (inner.sort === 'read' ? leadsToWrite(inner) : mayWrite(inner)));
+  const leadsToStatement = (call: CallEvent): boolean =>
+    sentByCallee(call).some((inner) => inner.isStatement === true || leadsToStatement(inner));
 
   return points.map((point) => {
     const { place, companion } = parsePoint(point.id);
@@ -32,7 +34,8 @@ export function withoutNeedlessFaults(points: readonly Point[], events: readonly
       const isPlainRead = tries.every((call) => call.sort === 'read' && !leadsToWrite(call));
       return isPlainRead ? { ...point, faults: [] } : point;
     }
-    const isMetInside = tries.every((call) => sentByCallee(call).some(({ isStatement }) => isStatement));
-    return isMetInside ? { ...point, faults: point.faults.filter((fault) => fault !== 'rival') } : point;
+    return tries.every(leadsToStatement)
+      ? { ...point, faults: point.faults.filter((fault) => fault !== 'rival') }
+      : point;
   });
 }

@@ -80,6 +80,7 @@ function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
   /** If a plain repeat doubles the effect, a race does so too, and only chance decides which cause that race shows. */
   const isImplied = ({ schedule }: Node<Run>) => shown?.reason.code === 'twice/repeated' && schedule.some(isRace);
   const groupOf = (finding: typeof shown) => `${finding?.fix ?? ''}${finding?.reason.facts.edge ?? ''}`;
+  const knownFixes = new Set([shown?.fix]);
   const knownGroups = new Set([groupOf(shown), '']);
   return withoutConsequences(failure.label, nodes).flatMap((node) => {
     const finding = findingFor(failure.label, node);
@@ -88,6 +89,8 @@ function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
     knownGroups.add(groupOf(finding));
     /** The terms of a sum are shown only for the first schedule. */
     const seen = finding?.reason.code.startsWith('edge/') ? String(finding.reason.facts.seen) : cause;
-    return [{ cause: seen, fix, faults: scheduleText(node.schedule) }];
+    const isFixNew = !knownFixes.has(fix);
+    knownFixes.add(fix);
+    return [{ cause: seen, fix: isFixNew ? fix : '', faults: scheduleText(node.schedule) }];
   });
 }

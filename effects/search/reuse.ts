@@ -48,9 +48,12 @@ const timesCalled = ({ points }: Run, call: string): number => points.filter((ea
 const pointsOnlyIn = (run: Run, ...others: readonly Run[]): readonly Point[] =>
   run.points.filter(({ id }) => !others.some(({ points }) => points.some((each) => each.id === id)));
 
-/** Two failures count as the same if they have the same case and reason code, and in a system the same edge. */
+/** Two failures count as the same if they have the same case and reason code. In a system, each case and each edge is confirmed once. */
 const findingsOf = ({ harms }: Run): readonly string[] =>
-  harms.map((finding) => `${caseIdOf(finding)} ${finding.reason.code} ${finding.reason.facts.edge}`);
+  harms.flatMap((finding) => {
+    const { code, facts } = finding.reason;
+    return facts.edge === undefined ? `${caseIdOf(finding)} ${code}` : [caseIdOf(finding), String(facts.edge)];
+  });
 
 /**
  * A new process (the `root`) may make a call more often than a used one (the `control`), as to fill a cache. A fault at such a

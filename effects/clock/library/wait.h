@@ -39,12 +39,15 @@ static inline int is_timed(const spec *t) {
   return shared && t && t->tv_sec >= 0 && t->tv_nsec >= 0 && t->tv_nsec < SECOND && ns(t) > 0;
 }
 
-/* Repeats `call`, which sleeps for `timeout`, until it ends for a reason of its own or the time is over. Declares its `result`. */
+/* Repeats `call`, which sleeps for `timeout`, until it ends for a reason of its own or the time is over. Declares its `result`.
+ * A call that succeeds leaves errno alone, and Python's epoll takes a stale EINTR there for a failure. */
 #define SLEEP_THROUGH(w, base, how, call, has_timed_out) \
   long result; \
+  int errno_before = errno; \
   begin_wait(&w, how); \
   for (int is_over = 0; !is_over;) { \
     prepare_sleep(&w, base); \
+    errno = errno_before; \
     result = (call); \
     int was_only_woken = was_woken && result < 0 && errno == EINTR; \
     is_over = (has_timed_out) ? !time_left(&w) : !was_only_woken; \

@@ -88,7 +88,7 @@ export async function opened(store: Store, parent: string): Promise<string> {
   const site = { folder: join(parent, 'site'), topology };
   const deployment = { credentials: new Set() };
   const polls = { isLearningRoutine: false };
-  const host = { spec, site, lookups: { miss: nothing }, deployment, polls, refuse: nothing };
+  const host = { spec, site, lookups: { miss: nothing }, deployment, polls, outputs: {}, refuse: nothing };
   onTestFinished(() => store.close().then(() => topology.close()));
   await store.open(host as unknown as Host);
   return String(store.value('url'));

@@ -41,3 +41,16 @@ export const repaired = <File extends { env?: object }>(file: File): File => ({
   ...file,
   env: { ...file.env, FIXED: '1' },
 });
+
+/** It uses only placeholders, so it also runs where the services share a host. */
+export const withFiles = (env: object = {}, wallet: object = {}, changes: object = {}) => ({
+  ...HEAD,
+  env: { DATA: '{dir}', WALLET_URL: '{wallet.url}', ...env },
+  services: {
+    shop: { run: 'node files.mjs shop', port: 'env:PORT' },
+    wallet: { run: 'node files.mjs wallet', port: 'env:PORT', ...wallet },
+  },
+  actions: { pay: { call: 'POST /pay/{order}' } },
+  books: { debit: { at: 'wallet', call: 'GET /debits/{order}' } },
+  ...changes,
+});
