@@ -16,7 +16,7 @@ const SORTS: readonly (readonly [ImageSort, RegExp])[] = [
   ['tool', /^(?:all-in-one|cadvisor|portainer.*|watchtower|dozzle|opentelemetry-collector.*|.*control-center)$/],
   ['postgres', /^(?:postgres|postgresql|postgis|pgvector|timescaledb(?:-ha)?)$/],
   ['mysql', /^(?:mysql|mysql-server|mariadb|percona|percona-server)$/],
-  ['redis', /^(?:redis|valkey|redis-stack|redis-stack-server)$/],
+  ['redis', /^(?:redis|valkey|redis-stack|redis-stack-server|redismod)$/],
   ['rabbitmq', /^rabbitmq$/],
   ['nats', /^nats$/],
   ['nginx', /^(?:nginx|nginx-unprivileged)$/],

@@ -38,14 +38,16 @@ export function installedService(container: Container, kind: InstalledKind, proj
   const settings = options.filter((word) => /^--?[a-z]/.test(word) && !/^(?:--port|-p|--requirepass)$/.test(word));
   if (settings.length > 0)
     project.guess(`${name}: its options ${settings.join(' ')} were left out. Check that your services do without.`);
-  if (/replicaof|slaveof|sentinel|REPLICATION_MODE/.test([...options, ...Object.keys(env)].join(' ')))
-    project.guess(`${name}: the harness has no replication. Keep one server, and let all services call that.`);
+  if (/replicaof|slaveof|sentinel|cluster|REPLICATION_MODE/.test([...options, ...Object.keys(env)].join(' ')))
+    project.guess(
+      `${name}: the harness has no replication and no cluster. Keep one server, and let all services call that.`,
+    );
   const configurations = mounts.filter(({ inContainer }) => /^(?:\/usr\/local)?\/etc\/|\.conf$/.test(inContainer));
   for (const { onHost } of configurations)
     project.guess(
       `${name}: ${relative(project.here, onHost)} is not used. Give a "port" or Redis's "password" from it here, and let the services declare their queues.`,
     );
-  if (/postgis|pgvector|timescale|redis-stack/.test(image))
+  if (/postgis|pgvector|timescale|redis-stack|redismod/.test(image))
     project.guess(`${name}: ${image} has extensions. Install those that you use beside the machine's server.`);
   return {
     kind,

@@ -1,6 +1,7 @@
 /** A container that runs once and ends, such as a migration. It becomes a part of the `setup` of its database. */
 import { relative } from 'node:path';
 import { shellWord } from '../../../io/launch/shell.ts';
+import { INSTALLED_KINDS } from '../../file/system-schema.ts';
 import { commandOf } from './command.ts';
 import { type Container, dependenciesOf } from './container.ts';
 import { callsHost, type HostNames, namesHost } from './hosts.ts';
@@ -20,13 +21,15 @@ const PARTS: Readonly<Record<string, string>> = {
   DATABASE: 'name',
 };
 
-export function isJob({ name, written }: Container, all: readonly Container[], hosts: HostNames): boolean {
+/** It is asked only of containers that are no installed servers. So one with a server's image runs a client, such as `psql`. */
+export function isJob({ name, written, sort }: Container, all: readonly Container[], hosts: HostNames): boolean {
   const isAwaited = all.some(({ written: { depends_on: dependencies } }) =>
     Object.entries(Array.isArray(dependencies) ? {} : (dependencies ?? {})).some(
       ([each, wait]) => hosts.of(each) === name && wait?.condition === 'service_completed_successfully',
     ),
   );
-  return isAwaited || (JOB_NAME.test(name) && !written.ports?.length && !written.expose?.length);
+  const isClientOfServer = INSTALLED_KINDS.some((kind) => kind === sort);
+  return isAwaited || isClientOfServer || (JOB_NAME.test(name) && !written.ports?.length && !written.expose?.length);
 }
 
 export interface SetupStep {

@@ -7,7 +7,13 @@ import type { ComposeService } from './schema.ts';
 /** Node, Java and Python are debugged at these. */
 const DEBUG_PORTS = [9229, 5005, 5678];
 const LISTENS_AT = /(?:0\.0\.0\.0:|\[::\]:|(?:\s-b|--bind)[ =]:|--(?:server\.)?port[ =]|runserver )(\d+)/;
-const WORKER = /worker|consumer|celery|sidekiq|relay|scheduler|cron/i;
+/** Where these servers listen unless they are told otherwise. */
+const DEFAULT_PORTS: readonly (readonly [RegExp, number])[] = [
+  [/\b(?:uvicorn|gunicorn|hypercorn|daphne|runserver|fastapi (?:run|dev))\b/, 8000],
+  [/\bflask run\b/, 5000],
+  [/\brails s(?:erver)?\b/, 3000],
+];
+const WORKER = /(?<!--|uvicorn\.?|workers\.)worker|consumer|celery|sidekiq|relay|scheduler|cron/i;
 
 /** The first number of `80`, `80/tcp` or `80-89`. Undefined for UDP, and for what is no port. */
 export function portIn(written: string | number | undefined): number | undefined {
@@ -41,9 +47,13 @@ export function portOf(container: Container, callers: string, { guess }: Project
   if (port !== undefined) return port;
 
   /** A worker often shares its image and its variables with a server. */
-  const [likely] = WORKER.test(`${name} ${command}`) ? [] : portsIn([env.PORT, env.SERVER_PORT, ...exposed]);
+  const isWorker = WORKER.test(`${name} ${command}`);
+  const usual = DEFAULT_PORTS.find(([server]) => server.test(command))?.[1];
+  const [likely] = isWorker ? [] : portsIn([env.PORT, env.SERVER_PORT, ...exposed, usual]);
   if (likely !== undefined)
-    guess(`${name}: port ${likely} is from a variable or from EXPOSE. Remove it if the service does not listen.`);
-  else if (words.length > 0) guess(`${name}: no port is known, so it is a worker. Add "port" if it takes requests.`);
+    guess(
+      `${name}: port ${likely} is from PORT, EXPOSE or the server's default. Remove it if the service does not listen.`,
+    );
+  else guess(`${name}: no port is known, so it is a worker. Add "port" if it takes requests.`);
   return likely;
 }

@@ -4,7 +4,7 @@ import { isObject } from '../../../io/values.ts';
 import { type EnvEntry, readEnvFile } from './env-file.ts';
 import { joined, type Lookup, type Piece, piecesOf } from './interpolation.ts';
 import { mapValues, type Project, type Variables } from './project.ts';
-import { type ComposeService, pairsOf } from './schema.ts';
+import { type ComposeService, composeSchema, pairsOf } from './schema.ts';
 import { isCredential, type Secrets, secretSpansIn } from './secrets.ts';
 
 /** A repository often has only a sample of a file with variables. */
@@ -28,7 +28,10 @@ export class ProjectVariables {
 
   /** The first pass finds the variables that are used as passwords, so that the second hides them in all places. */
   interpolated(document: unknown): unknown {
-    mapStrings(document, '', (template, name) => joined(this.inspected(name, template, this.lookup)));
+    const plain = mapStrings(document, '', (template, name) => joined(this.inspected(name, template, this.lookup)));
+    const services = Object.values(composeSchema.safeParse(plain).data?.services ?? {});
+    const entries = services.flatMap(envFilesOf).flatMap((path) => this.entriesOf(path) ?? []);
+    for (const { name, template } of entries) this.inspected(name, template, this.lookup);
     return mapStrings(document, '', (template, name) => this.filled(name, template, this.lookup));
   }
 
@@ -36,12 +39,10 @@ export class ProjectVariables {
   environmentOf(serviceName: string, service: ComposeService): Variables {
     const env = new Map<string, string>();
     const lookup: Lookup = (name) => this.values.get(name) ?? env.get(name);
-    for (const file of [service.env_file ?? []].flat()) {
-      const path = typeof file === 'string' ? file : file.path;
+    for (const path of envFilesOf(service)) {
       const entries = this.entriesOf(path);
       if (entries === undefined)
         this.project.guess(`${serviceName}: its env_file ${path} cannot be read. Add its variables under "env".`);
-      for (const { name, template } of entries ?? []) this.inspected(name, template, lookup);
       for (const { name, template } of entries ?? []) {
         const value = this.filled(name, template, lookup);
         env.set(name, this.hidden(name, value));
@@ -102,6 +103,9 @@ export class ProjectVariables {
     return this.usedAsSecret.has(name) ? this.secrets.tokenFor(name, value) : this.secrets.hidden(name, value);
   }
 }
+
+const envFilesOf = ({ env_file: files }: ComposeService): readonly string[] =>
+  [files ?? []].flat().map((file) => (typeof file === 'string' ? file : file.path));
 
 /** `change` also gets the name of the string's field. In a list, that is the option before it, as in `[--password, x]`. */
 function mapStrings(value: unknown, name: string, change: (text: string, name: string) => string): unknown {

@@ -1,0 +1,58 @@
+format: composite-finality/effects
+version: 3
+guessed:
+  - "admin: it was left out, since dpage/pgadmin4 only watches or manages other services. Add it if a transaction needs it."
+  - "These fields are for Docker, and need nothing here: restart."
+  - 'wallet-api: an effects file does not allow its name "wallet.api", so it was renamed, also in variables and commands. Change that host name where your code has it.'
+  - "db: it is no longer reached as pg, so variables and commands now say db. If your code has such a host name, give that name to the service."
+  - "orders: it has 2 replicas in place of 3. Keep that: two are enough."
+  - 'gateway: it is a gateway, so it has "faults: false". Put nginx 1.19.5 or later on the PATH.'
+  - 'gateway: it is first, so it gets the requests without "at". Move another up if not.'
+  - 'migrate: it seems to run once, so it is in the "setup" of db. Check that it takes its address and login from the placeholders there.'
+  - "db: postgis/postgis:16-3.4 has extensions. Install those that you use beside the machine's server."
+  - 'db: sql/3-more.sh is not run. Add what it does to "setup", with: psql -q -v ON_ERROR_STOP=1 {db.url}'
+  - "The passwords in BUS_URL, DB_PASSWORD, REDIS_PASSWORD are made up. Keep them: the harness's own servers take them."
+  - STRIPE_KEY stands for a secret, so it is under "passEnv". Set it when you run the test.
+  - No image is built. Install the dependencies of each service, so that its "run" works in its "cwd".
+passEnv:
+  - STRIPE_KEY
+services:
+  gateway:
+    run: (echo 'events {} http {'; cat gateway.conf; echo; echo '}') | sed -E -e 's/(^|[;{[:space:]])((user|pid|daemon|master_process|error_log|access_log|[a-z_]+_temp_path)\s[^;]*|include\s[^;]*mime.types|listen\s+\[[^;]*);/\1/g' -e 's/(^|\s)http\s*\{/& access_log off; client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp; uwsgi_temp_path tmp; scgi_temp_path tmp;/' > {dir}/nginx.conf && exec nginx -e stderr -p {dir} -c nginx.conf -g 'daemon off; master_process off; user root root; pid nginx.pid; error_log stderr;'
+    port: 80
+    faults: false
+  orders:
+    run: python ./main.py
+    cwd: orders
+    port: 8000
+    replicas: 2
+    env:
+      MODE: live
+      PYTHONPATH: ../lib
+      BUS_URL: amqp://app:made-up-password@bus
+      ROUTING_KEY: order.created
+      DATABASE_URL: postgres://app:made-up-password@db:5433/orders
+      WALLET_URL: http://wallet-api:7000
+  wallet-api:
+    run: node ./main.js
+    cwd: wallet
+    port: 7000
+    env:
+      BUS_URL: amqp://app:made-up-password@bus
+      ROUTING_KEY: order.created
+      REDIS_HOST: cache
+      REDIS_PASSWORD: made-up-password
+  db:
+    kind: postgres
+    port: 5433
+    setup: psql -q -v ON_ERROR_STOP=1 {db.url} < sql/1-tables.sql && psql -q -v ON_ERROR_STOP=1 {db.url} < sql/2-rows.sql && (cd orders && export MODE=live PYTHONPATH=../lib DATABASE_URL='postgres://{db.user}:{db.password}@{db.host}:{db.port}/{db.name}' && python migrate.py)
+  cache:
+    kind: redis
+    password: made-up-password
+  bus:
+    kind: rabbitmq
+
+# Next, add the request that begins a transaction, and run: finality test effects FILE
+# That prints the calls between the services, and says which check to write.
+# actions:
+#   buy: { call: "POST /orders/{order}", body: { item: book } }
