@@ -10,7 +10,7 @@ export interface Copy {
   readonly source: string;
   /** An absolute path in the image. It ends with a slash if it is known to be a folder. */
   readonly target: string;
-  readonly from?: Stage;
+  readonly from?: Stage | undefined;
 }
 
 export interface Stage {
@@ -20,10 +20,10 @@ export interface Stage {
   readonly env: Variables;
   readonly exposed: readonly string[];
   readonly copies: readonly Copy[];
-  readonly entrypoint?: readonly string[];
-  readonly command?: readonly string[];
+  readonly entrypoint?: readonly string[] | undefined;
+  readonly command?: readonly string[] | undefined;
   /** The command is that of an earlier stage, so a new ENTRYPOINT removes it. */
-  readonly inheritsCommand?: boolean;
+  readonly inheritsCommand?: boolean | undefined;
 }
 
 const stageOn = (image: string): Stage => ({ image, workdir: '/', env: {}, exposed: [], copies: [] });

@@ -23,15 +23,15 @@ export interface Project {
 
 /** A service as the draft has it. */
 export interface DraftedService {
-  readonly kind?: string;
-  readonly run?: string;
-  readonly cwd?: string;
-  readonly port?: number;
-  readonly replicas?: number;
-  readonly faults?: boolean;
-  readonly password?: string;
-  readonly setup?: string;
-  readonly env?: Variables;
+  readonly kind?: string | undefined;
+  readonly run?: string | undefined;
+  readonly cwd?: string | undefined;
+  readonly port?: number | undefined;
+  readonly replicas?: number | undefined;
+  readonly faults?: boolean | undefined;
+  readonly password?: string | undefined;
+  readonly setup?: string | undefined;
+  readonly env?: Variables | undefined;
 }
 
 export const mapValues = <From, To>(

@@ -39,7 +39,8 @@ const SECRET_PLACES: readonly RegExp[] = [
 /** Where a string has a password: in a URL, in a connection string, or after an option. */
 export function secretSpansIn(text: string): readonly Span[] {
   const matches = SECRET_PLACES.flatMap((pattern) => [...text.matchAll(pattern)]);
-  return matches.flatMap(({ groups: { name, secret = '' } = {}, indices }) => {
+  return matches.flatMap(({ groups, indices }) => {
+    const [name, secret = ''] = [groups?.name, groups?.secret];
     const span = indices?.groups?.secret;
     const isSecret = name === undefined || /^pwd$/i.test(name) || isCredential(name, secret);
     return span !== undefined && isSecret ? [span] : [];

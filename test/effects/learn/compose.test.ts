@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { seedOr } from '../../search.ts';
-import { attempted, draftOf, objectionsTo, textOfDraft } from './composed.ts';
+import { attempted, draftOf, objectionsTo, type Surroundings, textOfDraft } from './composed.ts';
 
 /** A reference to a variable, as Compose writes it. */
 const ref = (inner: string) => `\${${inner}}`;
@@ -167,7 +167,12 @@ it('interpolates as Compose does', () => {
 });
 
 it('renames a service where it is a host, and nowhere else', () => {
-  const environment = { ORDER_HOST: 'order', TOPIC: 'order', URL: 'http://order:80/order', OLD_URL: 'http://old.order' };
+  const environment = {
+    ORDER_HOST: 'order',
+    TOPIC: 'order',
+    URL: 'http://order:80/order',
+    OLD_URL: 'http://old.order',
+  };
   const { services } = draftOf({
     order: { build: '.', ports: ['81:80'] },
     shop: { build: '.', ports: ['80:80'], links: ['order:old.order'], environment },
@@ -244,7 +249,7 @@ describe('secrets', () => {
         const [name = '', value = ''] = place(secret);
         const [, template] = place(ref('PLAIN'));
         const plain = { '.env': `PLAIN='${secret}'` };
-        const [fields, surroundings] = {
+        const uses: Record<typeof source, [object, Surroundings]> = {
           env_file: [{ env_file: 'a.env' }, { files: { 'a.env': `${name}='${value}'` } }],
           '.env': [{ command: ['serve', ref(name)] }, { files: { '.env': `${name}='${value}'` } }],
           environment: [{ environment: [name] }, { environment: { [name]: value } }],
@@ -254,7 +259,8 @@ describe('secrets', () => {
             { files: { ...plain, 'a.env': `${name}=${template}` } },
           ],
           option: [{ command: ['serve', '$PLAIN', '--password', '$PLAIN'] }, { files: plain }],
-        }[source];
+        };
+        const [fields, surroundings] = uses[source];
         const services = { app: { build: '.', command: 'serve', expose: [80], ...fields }, db: { image: 'postgres' } };
         const draft = textOfDraft({ services }, surroundings);
         expect(draft).not.toMatch(/qqq|zzz|FINALITYSECRET/i);
