@@ -109,18 +109,24 @@ function overtaken({ events, calls, hit }: Trace): Pattern | undefined {
   return { code: 'edge/overtaken', text, service: hit.to, culprits };
 }
 
-/** With two customers, the same write rightly comes twice. */
+/**
+ * A service that repeats its work also repeats its messages, so the first write that comes again is the one to prevent. With two
+ * customers, the same write rightly comes twice.
+ */
 function carriedOutTwice({ events, calls, surplus }: Trace): Pattern | undefined {
   if (orderCountIn(events) > 1) return undefined;
-  for (const second of calls.filter(isHandled).toReversed()) {
-    const earlier = calls.filter((call) => call !== second && call.place === second.place);
-    const earlierWrites = earlier.flatMap((call) => writesFor(call, events));
-    for (const write of writesFor(second, events).filter((each) => each.isStatement && surplus.includes(each))) {
-      const first = earlierWrites.find((each) => each !== write && nameOfWrite(each) === nameOfWrite(write));
-      if (first === undefined) continue;
-      const text = `${senderOf(write)} got "${second.label}" more than once, and ${nameOfWrite(write)} took effect again`;
-      return { code: 'edge/carried-out-twice', text, service: senderOf(write), culprits: [first, write] };
-    }
+  const handled = calls
+    .filter(isHandled)
+    .flatMap((message) => writesFor(message, events).map((write) => ({ message, write })))
+    .filter(({ write }) => write.isStatement && surplus.includes(write))
+    .toSorted((one, other) => timeOf(one.write) - timeOf(other.write));
+  for (const [index, { message, write }] of handled.entries()) {
+    const isEarlierTry = (other: CallEvent) => other !== message && other.place === message.place;
+    const isSameWrite = (other: CallEvent) => other !== write && nameOfWrite(other) === nameOfWrite(write);
+    const first = handled.slice(0, index).find((each) => isEarlierTry(each.message) && isSameWrite(each.write));
+    if (first === undefined) continue;
+    const text = `${senderOf(write)} got "${message.label}" more than once, and ${nameOfWrite(write)} took effect again`;
+    return { code: 'edge/carried-out-twice', text, service: senderOf(write), culprits: [first.write, write] };
   }
   return undefined;
 }

@@ -39,8 +39,10 @@ export function isLastingWrite(call: CallEvent, events: readonly Event[]): boole
   return hasWritten(call, events) && !hasFoundNothing(call);
 }
 
+const possessiveOf = (name: string): string => (name.endsWith('s') ? `${name}'` : `${name}'s`);
+
 /** The same in every run: `wallet's "SET ?" at wallet-db`. */
-export const nameOfWrite = (call: CallEvent): string => `${senderOf(call)}'s "${call.label}" at ${call.to}`;
+export const nameOfWrite = (call: CallEvent): string => `${possessiveOf(senderOf(call))} "${call.label}" at ${call.to}`;
 
 /** What the search keeps of such a write. */
 export const lastingWriteSchema = z.object({ name: z.string(), sender: z.string(), isPublication: z.boolean() });

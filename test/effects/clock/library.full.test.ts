@@ -231,3 +231,23 @@ it('is compiled anew if its copy in the cache is empty', () => {
   provideLibrary(join(folder, 'second.so'));
   expect(readFileSync(join(folder, 'second.so'), 'latin1').slice(1, 4)).toBe('ELF');
 });
+
+it('a parent that looks after its child every second does not take a jump for its silence', async () => {
+  const master = started(`python3 -B ${join(HERE, 'programs/master.py')}`);
+  await pass(5);
+  await pass(5);
+  expect(master.exitCode).toBeNull();
+});
+
+it('a wait in the epoll of Python that was woken early still gets its next event', async () => {
+  const pipe = join(folder, 'event');
+  shell(`mkfifo ${pipe}`);
+  const wait = `import os, select; e = select.epoll(); e.register(os.open("${pipe}", os.O_RDWR), select.EPOLLIN | select.EPOLLONESHOT); assert e.poll(900)`;
+  const child = started(`python3 -c '${wait}'`);
+  await pass(5);
+  const { pid = 0 } = child;
+  await clock.waker.wake([{ pid, tid: pid }]);
+  await followers.rest(() => false);
+  writeFileSync(pipe, 'x');
+  await vi.waitFor(() => expect(child.exitCode).toBe(0), 20_000);
+});

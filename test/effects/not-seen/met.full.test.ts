@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Job } from '../../../effects/search/job.ts';
-import { failedIn, HEAD, script, tester } from '../tested.ts';
+import { failedIn, flat, HEAD, script, tester } from '../tested.ts';
 
 const { tested } = tester();
 const repeat = { only: 'repeat', jobs: 1 };
@@ -43,6 +43,19 @@ test('a started service without a book is counted by its responses, and with one
   const booked = await tested({ ...file, books: { debit } }, repeat);
   expect(failedIn(booked.result), booked.text).toEqual(['SAGA-DOUBLE.debit']);
   expect(booked.result.unseen.join()).not.toContain('Add a book');
+});
+
+test('a 503 of a started service is judged by its book, and without one the report names version 3', async () => {
+  const file = {
+    ...BASE,
+    serve: { run: 'node wallet.mjs shop {port}' },
+    services: { wallet: { env: 'WALLET_URL', run: 'node wallet.mjs busy-wallet {port}' } },
+    effects: { debit: { at: 'wallet', do: { call: 'POST /debits/:order', id: '/id' } } },
+  };
+  const booked = await tested({ ...file, books: { debit } }, repeat);
+  expect(booked.exitCode, booked.text).toBe(0);
+  const { exitCode, text } = await tested(file, repeat);
+  expect([exitCode, flat(text)]).toEqual([3, expect.stringContaining('describe it in version 3')]);
 });
 
 test('a lock of SQLite that is never given up is named, and without it the lost write is found', async () => {

@@ -99,3 +99,41 @@ test.each([
   );
   expect([exitCode, failedIn(result)], text).toEqual([failed.length, failed]);
 });
+
+describe.each([
+  [
+    'a token that expires',
+    '300',
+    { headers: { Authorization: 'Bearer {token}' } },
+    { given: [{ call: route('login'), keep: { token: '/token' } }], actions: { pay } },
+  ],
+  [
+    'a CSRF token that each login changes',
+    '86400',
+    {},
+    {
+      given: [{ call: route('login') }, { call: 'GET /form', keep: { csrf: '/csrf' } }],
+      actions: { pay: { ...pay, headers: { 'X-CSRF-Token': '{csrf}' } } },
+    },
+  ],
+])('a client that asks again with %s', (_, LIFETIME, server, form) => {
+  test.each([
+    ['no', ['SAGA-DOUBLE.charge']],
+    ['yes', []],
+  ])('gets the verdict that the key deserves (%s)', async (KEY, failed) => {
+    const serve = { run: 'node login.mjs', port: 'env:PORT', ...server };
+    const { exitCode, result, text } = await tested({ ...till('', form), serve, env: { KEY, LIFETIME } }, options);
+    expect([exitCode, failedIn(result)], text).toEqual([failed.length, failed]);
+  });
+});
+
+test.each(['late', 'checks'])('an order whose accepted payment is declined does not go on (%s)', async (style) => {
+  const pending = { status: 202 };
+  const file = till(style, {
+    serve: { run: 'node shipper.mjs', port: 'env:PORT' },
+    effects: { charge: { at: 'bank', do: 'POST /charges' }, parcel: { at: 'bank', do: 'POST /parcels' } },
+    actions: { pay: { ...pay, pending }, ship: { call: route('ship'), makes: 'parcel', after: 'pay', pending } },
+  });
+  const { exitCode, result, text } = await tested(file, { only: 'refused', jobs: 1 });
+  expect([exitCode, result.oddities], text).toEqual([0, []]);
+});

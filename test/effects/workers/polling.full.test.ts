@@ -1,10 +1,12 @@
 /** Workers that poll slowly. All are model-written. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { EffectsFile } from '../../../runs/roles.ts';
 import { failedIn, flat, reasonIn, tester } from '../tested.ts';
 import { BANK, PAY, scriptOnTable, shopOnFiles } from './files.ts';
 
-const { tested } = tester();
+const { tested, folder } = tester();
 
 async function expectPass(file: EffectsFile, only: string): Promise<void> {
   const { exitCode, text } = await tested(file, { only, jobs: 2 });
@@ -58,3 +60,12 @@ test('a server that works in a thread gets its cancel while the job is pending',
     },
     'repeat',
   ));
+
+test('a command that reads a record is not run again and again while the worker only polls', async () => {
+  const readings = join(folder, 'readings');
+  const list = { run: `echo >> ${readings}; psql {database.url} -Atc 'select id from results'`, count: '{order}' };
+  const file = scriptOnTable('lossy', 5, { effects: { result: { list } } });
+  const { result, text } = await tested(file, { only: 'kill-after', jobs: 1 });
+  expect(failedIn(result), text).toEqual(['SAGA-SUCCESS.result']);
+  expect(readFileSync(readings, 'utf8').length).toBeLessThan(30);
+});
