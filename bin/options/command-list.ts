@@ -64,7 +64,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   learn: {
     task: TEST,
-    description: 'draft an effects file from a script, a test, HAR or OpenAPI',
+    description: 'draft an effects file from a script, a test, HAR, OpenAPI or Compose',
     load: async () => (await import('../commands/learn.ts')).learnCommand(),
   },
   schema: {

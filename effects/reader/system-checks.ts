@@ -16,7 +16,7 @@ import { isOwn, type SystemFile, type WrittenOwnService } from '../file/system-s
 import { CLIENT, CLOCK } from '../history/events.ts';
 
 /** Traces, placeholders and the hosts have these names already. */
-const RESERVED = [CLIENT, CLOCK, 'env', 'order', 'localhost'];
+export const RESERVED = [CLIENT, CLOCK, 'env', 'order', 'localhost'];
 
 export function checkSystem(spec: Spec, file: SystemFile, problem: Problem): void {
   const names = Object.keys(file.services);

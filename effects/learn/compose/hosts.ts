@@ -1,10 +1,9 @@
 /** In Compose a service has many host names. In an effects file it has one, so the others are replaced where they are used. */
 import { name as nameSchema } from '../../file/parts.ts';
-import { CLIENT, CLOCK } from '../../history/events.ts';
+import { RESERVED } from '../../reader/system-checks.ts';
 import type { Container } from './container.ts';
 import { mapValues, type Project } from './project.ts';
 
-const RESERVED = [CLIENT, CLOCK, 'env', 'order', 'localhost'];
 const LONGEST_STEM = 28;
 
 /** A variable whose whole value may be a host name. In any other, such as `DB_USER=postgres`, an equal word is none. */

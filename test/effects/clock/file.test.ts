@@ -72,7 +72,8 @@ it('finds the least jump that outlasts a lease, also if the caller gives up late
       const run = await jumps.play([{ at: `${lease} ${times}`, fault: 'time-passes' }], async ([step]) => {
         const jumpMs = step?.ms ?? 2 * DAY;
         const turnMs = jumpMs >= times * lease ? times * lease : undefined;
-        return { broken: jumpMs > lease && turnMs === undefined ? ['twice'] : [], time: { jumpMs, turnMs } } as Run;
+        const broken = jumpMs > lease && turnMs === undefined ? ['twice'] : [];
+        return { broken, harms: broken.map(() => ({ rule: 'SAGA-DOUBLE' })), time: { jumpMs, turnMs } } as Run;
       });
       expect(run?.time?.jumpMs).toBe(JUMPS.find((each) => each > lease));
     },
