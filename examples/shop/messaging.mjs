@@ -6,11 +6,13 @@
 import amqp from 'amqplib';
 import pg from 'pg';
 
+const inboxOf = (service) => `${service}-inbox`;
+
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, idleTimeoutMillis: 0 });
 const bus = await amqp.connect(process.env.BUS_URL, { noDelay: true });
 bus.on('close', () => process.exit(1));
 const channel = await bus.createConfirmChannel();
-for (const queue of ['orders', 'stock', 'payment']) await channel.assertQueue(queue, { durable: true });
+for (const service of ['orders', 'stock', 'payment']) await channel.assertQueue(inboxOf(service), { durable: true });
 
 /** The last process may have died between a commit and its messages. */
 await publishOutbox();
@@ -26,14 +28,14 @@ export async function change(work) {
 }
 
 /** The message goes into the outbox, so it is published only if the transaction commits. */
-export async function send(db, queue, type, order) {
-  await db.query('insert into outbox (queue, message) values ($1, $2)', [queue, { type, order }]);
+export async function send(db, service, type, order) {
+  await db.query('insert into outbox (queue, message) values ($1, $2)', [inboxOf(service), { type, order }]);
 }
 
 /** Calls the handler for the type of each message. Until that has committed, the broker would deliver the message again. */
-export async function consume(queue, handlers) {
+export async function consume(service, handlers) {
   await channel.prefetch(1);
-  await channel.consume(queue, async (delivery) => {
+  await channel.consume(inboxOf(service), async (delivery) => {
     const { type, order } = JSON.parse(delivery.content);
     await change((db) => handlers[type](db, order));
     channel.ack(delivery);
