@@ -1,5 +1,5 @@
 /** Follows one channel of AMQP, in order to label its messages and to know what it has left open. */
-import { type Command, Fields } from './amqp-frames.ts';
+import { bodyOf, type Command, Fields } from './amqp-frames.ts';
 import { GENERATED_NAME, type Label } from './passage.ts';
 
 /** RabbitMQ's own names, and those that aio-pika and Spring make up in their place. */
@@ -58,7 +58,13 @@ export class AmqpChannel {
     switch (method) {
       case 'basic.publish': {
         const names = [fields.leadingName(), fields.shortString()].filter((name) => name !== '');
-        return { sort: 'publish', verb: 'publish', subject: names.map(shown).join(' '), isRedelivery: false };
+        return {
+          sort: 'publish',
+          verb: 'publish',
+          subject: names.map(shown).join(' '),
+          isRedelivery: false,
+          content: bodyOf(bytes),
+        };
       }
       case 'tx.commit':
         return {
@@ -71,8 +77,8 @@ export class AmqpChannel {
       case 'basic.nack':
       case 'basic.reject': {
         const delivery = this.unacknowledged.get(fields.longLong() || this.lastUnacknowledgedTag);
-        const { subject = '', isRedelivery = false } = delivery ?? {};
-        return { sort: 'ack', verb: method.slice('basic.'.length), subject, isRedelivery };
+        const { subject = '', isRedelivery = false, content = '' } = delivery ?? {};
+        return { sort: 'ack', verb: method.slice('basic.'.length), subject, isRedelivery, content };
       }
       default:
         return undefined;
@@ -129,9 +135,9 @@ export class AmqpChannel {
     const fields = new Fields(bytes);
     switch (method) {
       case 'basic.deliver':
-        return this.noteDelivery('deliver', this.consumers.get(fields.shortString()), fields);
+        return this.noteDelivery('deliver', this.consumers.get(fields.shortString()), fields, bytes);
       case 'basic.get-ok':
-        return this.noteDelivery('get', this.lastGet, fields);
+        return this.noteDelivery('get', this.lastGet, fields, bytes);
       case 'basic.consume-ok': {
         const source = this.consumeRequests.shift();
         const tag = fields.shortString();
@@ -163,10 +169,12 @@ export class AmqpChannel {
     for (const each of this.unacknowledged.keys()) if (each < tag || tag === 0) this.unacknowledged.delete(each);
   }
 
-  private noteDelivery(verb: string, source: Source | undefined, fields: Fields): Label {
+  private noteDelivery(verb: string, source: Source | undefined, fields: Fields, bytes: Buffer): Label {
     const tag = fields.longLong();
     const [isRedelivery = false] = fields.flags();
-    const label: Label = { sort: 'deliver', verb, subject: shown(source?.queue ?? ''), isRedelivery };
+    const [_exchange, routingKey] = [fields.shortString(), fields.shortString()];
+    const content = `${shown(routingKey)} ${bodyOf(bytes)}`;
+    const label: Label = { sort: 'deliver', verb, subject: shown(source?.queue ?? ''), isRedelivery, content };
     if (source?.needsAck !== false) this.unacknowledged.set(tag, label);
     return label;
   }

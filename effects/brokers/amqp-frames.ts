@@ -107,6 +107,13 @@ export function onCommands(socket: Socket, sender: 'client' | 'server', take: (c
   );
 }
 
+/** The first frame of a command's body, as text. */
+export function bodyOf(bytes: Buffer): string {
+  const size = sizeOfFrame(bytes);
+  if (!size) return '';
+  return bytes[0] === BODY_FRAME ? bytes.toString('latin1', HEAD_SIZE, size - 1) : bodyOf(bytes.subarray(size));
+}
+
 /** Zero if the bytes begin no frame. */
 function sizeOfFrame(bytes: Buffer): number | undefined {
   if (bytes.length < HEAD_SIZE) return undefined;

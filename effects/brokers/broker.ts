@@ -53,6 +53,8 @@ export interface BrokerMessage {
    */
   readonly subject: string;
   readonly isRedelivery: boolean;
+  /** Its body, and for a delivery of AMQP its routing key. That tells a heartbeat from work in the same queue. */
+  readonly content?: string;
   /**
    * Passes it on. A publication need not be heard: then the program hears nothing more on this connection, and the promise resolves
    * once the broker has dealt with the message.

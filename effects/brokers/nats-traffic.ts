@@ -39,7 +39,13 @@ export class NatsTraffic {
   labelOf({ name, words: [subject = ''], payload }: Operation): Label | undefined {
     if (name !== 'PUB') return undefined;
     if (!OF_SERVER.test(subject))
-      return { sort: 'publish', verb: 'publish', subject: this.shown(subject), isRedelivery: false };
+      return {
+        sort: 'publish',
+        verb: 'publish',
+        subject: this.shown(subject),
+        isRedelivery: false,
+        content: payload.toString('latin1'),
+      };
     if (!subject.startsWith(ACK_PREFIX) || payload.toString().startsWith(IN_PROGRESS)) return undefined;
     const delivered = this.deliveredSubjects.get(subject) ?? '';
     return {
@@ -66,7 +72,8 @@ export class NatsTraffic {
     if (ackSubject === undefined && !isFromProgram) return undefined;
     if (ackSubject !== undefined) this.deliveredSubjects.set(ackSubject, this.shown(subject));
     const isRedelivery = ackSubject !== undefined && isRedelivered(ackSubject);
-    return { sort: 'deliver', verb: 'deliver', subject: this.shown(subject), isRedelivery };
+    const content = operation.payload.toString('latin1');
+    return { sort: 'deliver', verb: 'deliver', subject: this.shown(subject), isRedelivery, content };
   }
 
   /** For a moment at which no message is under way. */

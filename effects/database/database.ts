@@ -29,6 +29,8 @@ export interface DatabaseOptions {
 /** The migrations of a real application take minutes, and a request that hangs should not be given as long. */
 const SETUP_PATIENCE = 10;
 const CHANGES_DATABASES = /\b(create|replace|drop)\s+(database|schema)\b/i;
+/** A program connects to one of these to wait for the server, or to create its database. */
+const OF_EVERY_SERVER = ['', 'postgres', 'template1', 'mysql', 'information_schema'];
 /** The errors of MySQL and of PostgreSQL. */
 const DUPLICATE_XID = /^error (1440|42710)$/;
 const SHARED_XID =
@@ -43,6 +45,8 @@ export class Database extends Store {
   private copies: readonly Copy[] = [];
   private first = '';
   private further: readonly string[] = [];
+  /** The name under which the services of a system ask for the first database. */
+  private aliasOfFirst: string | undefined;
   private isSettingUp = false;
   /** For the queries of the file, which have no more rights than the program. */
   private reader: Promise<{ readonly link: Link; readonly user: string }> | undefined;
@@ -185,6 +189,7 @@ export class Database extends Store {
       guard: this.guard(),
       user: this.server.userForEveryLogin,
       enter: (asked) => {
+        this.refuseMergedNames(asked);
         database = this.further.includes(asked) ? asked : this.first;
         return database;
       },
@@ -200,6 +205,19 @@ export class Database extends Store {
         return event;
       },
     });
+  }
+
+  /** Two databases that became one would share their tables, such as that of the migrations. */
+  private refuseMergedNames(asked: string): void {
+    const isKnown = [this.first, ...this.further, ...OF_EVERY_SERVER].includes(asked);
+    if (isKnown || this.isSettingUp || this.host?.spec.isSystem !== true) return;
+    this.aliasOfFirst ??= asked;
+    if (asked === this.aliasOfFirst) return;
+    const names = [this.aliasOfFirst, asked].toSorted().join(' and ');
+    const remedy = 'Describe each as a service of its own, or create both in its "setup"';
+    this.host.refuse(
+      new CouldNotRun('adapter', `the services use the databases ${names} of ${this.service.name}. ${remedy}`),
+    );
   }
 
   /** A program that is right on two servers may use one xid at both. */

@@ -45,7 +45,8 @@ export class Customer {
   /** The name of the customer's order. */
   readonly name: string;
   private readonly kept = new Map<string, unknown>();
-  private jar: Cookies.CookieJar | undefined;
+  /** By the service that has set them. */
+  private readonly jars = new Map<string, Cookies.CookieJar>();
   readonly staff: Customer | undefined;
 
   /** `staff` takes the steps of `given` that have `once`. The values that it has kept are known to this customer too. */
@@ -62,13 +63,22 @@ export class Customer {
     return this.kept.has(name);
   }
 
-  get cookie(): string | undefined {
-    return this.cookieAt(undefined);
+  get hasCookie(): boolean {
+    return [...this.jars.values()].some((jar) => jar.getCookiesSync(SITE, { allPaths: true }).length > 0);
   }
 
-  /** The `Cookie` header for a request to this path. Without a path, it has all cookies that have not expired. */
-  cookieAt(path: string | undefined): string | undefined {
-    return this.jar?.getCookieStringSync(`${SITE}${path ?? ''}`, { allPaths: path === undefined }) || undefined;
+  /**
+   * The `Cookie` header for a request to this service and path. Services may share a domain, so each also gets the cookies of the
+   * others, unless it has set one of the same name.
+   */
+  cookieAt(service: string, path: string | undefined): string | undefined {
+    const cookiesIn = (jar: Cookies.CookieJar | undefined) =>
+      jar?.getCookiesSync(`${SITE}${path ?? ''}`, { allPaths: path === undefined, sort: true }) ?? [];
+    const own = cookiesIn(this.jars.get(service));
+    const ofOthers = [...this.jars.values()]
+      .flatMap(cookiesIn)
+      .filter(({ key }) => !own.some((each) => each.key === key));
+    return [...own, ...ofOthers].map((cookie) => cookie.cookieString()).join('; ') || undefined;
   }
 
   /** Whether the text of a call contains this customer's name, or a kept value that the other customer does not share. */
@@ -78,13 +88,14 @@ export class Customer {
     return identifiers.some((each) => each.length >= MIN_IDENTIFYING_LENGTH && text.includes(each));
   }
 
-  takeCookies({ headers }: Answer): void {
+  takeCookies(service: string, { headers }: Answer): void {
     for (const line of headers?.['set-cookie'] ?? []) {
       /** The library is loaded only when a program sets a cookie. */
       const { Cookie, CookieJar }: typeof Cookies = createRequire(import.meta.url)('tough-cookie');
       const cookie = Cookie.parse(line, { loose: true });
-      this.jar ??= new CookieJar(undefined, { prefixSecurity: 'unsafe-disabled' });
-      if (cookie !== undefined) this.jar.setCookieSync(Object.assign(cookie, { domain: null }), SITE);
+      const jar = this.jars.get(service) ?? new CookieJar(undefined, { prefixSecurity: 'unsafe-disabled' });
+      this.jars.set(service, jar);
+      if (cookie !== undefined) jar.setCookieSync(Object.assign(cookie, { domain: null }), SITE);
     }
   }
 

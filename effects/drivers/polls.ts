@@ -138,6 +138,18 @@ export class Polls {
     if (now - firstAt >= this.leastSpanMs) this.routine.add(name);
   }
 
+  /** One place may carry both a heartbeat and work, as the only path of JSON-RPC does. The *form* of a message tells them apart. */
+  noticeIdleForm(place: string, form: string): void {
+    this.noticeIdleWrite(`${place} as ${form}`);
+  }
+
+  /** A routine of which no form has come again is known by its place alone. */
+  isRoutineInForm(place: string, form: string): boolean {
+    if (!this.isRoutine(place)) return false;
+    const forms = [...this.routine].filter((each) => each.startsWith(`${place} as `));
+    return forms.length === 0 || forms.includes(`${place} as ${form}`);
+  }
+
   /** Whether this service of a system sends anything while it is idle. */
   hasRoutine(service: string): boolean {
     return [...this.routine].some((place) => place.startsWith(`${service}>`));

@@ -7,7 +7,7 @@ import { CouldNotRun } from '../../io/could-not-run.ts';
 import { filledText, jsonIn, placeholdersIn, pointedAt, type Values } from '../../io/values.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import { placeOf } from '../file/lookups.ts';
-import { isLocal, type Route, routeOf, routeText, type Step } from '../file/spec.ts';
+import { isLocal, ownServiceAt, type Route, routeOf, routeText, type Step } from '../file/spec.ts';
 import { outcomeOfStatus } from '../history/events.ts';
 import type { RecordReading } from '../history/history.ts';
 import type { SightedValue, Sighting } from '../history/records.ts';
@@ -68,7 +68,7 @@ export async function readRecord(session: Session, order: ClientOrder): Promise<
  */
 function isAboutOwnOrder({ server }: Session, { customer }: ClientOrder, list: Route): boolean {
   if (customer === undefined) return false;
-  const sendsCookie = list.call !== undefined && customer.cookie !== undefined;
+  const sendsCookie = list.call !== undefined && customer.hasCookie;
   const placeholders = placeholdersIn(JSON.stringify([list, list.call && server.headers]));
   return sendsCookie || placeholders.some((name) => customer.has(name));
 }
@@ -137,7 +137,7 @@ export async function take(session: Session, order: ClientOrder): Promise<Answer
   const isDone = meaning === 'done' || (doesStatusDecide && reply.status < 400);
   const how = answer.status === null ? 'got no reply' : `was answered ${answerText(reply)}`;
   if (!isDone) throw new Unprepared(placeOf(session.context.spec, effect.place ?? []), how);
-  if (isOfProgram) customer?.takeCookies(answer);
+  if (isOfProgram) customer?.takeCookies(ownServiceAt(route.at, session.context.spec).name, answer);
   session.responses.keep(order, route, answer);
   for (const name of Object.keys(route.keep ?? {})) session.context.keptBySteps.push([name, customer?.value(name)]);
   return answer;

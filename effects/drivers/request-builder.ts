@@ -1,7 +1,15 @@
 /** Makes the message for a request of an order: its route, key, headers and payload, with the placeholders filled. */
 import { filledText, placeholdersIn, type Values } from '../../io/values.ts';
 import { KEY_FORMS, type KeyForm } from '../file/answer-schema.ts';
-import { type Effect, keptNamesOf, type Route, routeOf, serverAt, type WritingVerb } from '../file/spec.ts';
+import {
+  type Effect,
+  keptNamesOf,
+  ownServiceAt,
+  type Route,
+  routeOf,
+  serverAt,
+  type WritingVerb,
+} from '../file/spec.ts';
 import { type Message, payloadOf, sentPathOf } from './client.ts';
 import type { ClientOrder, Variation } from './client-order.ts';
 import { keyIn } from './keys.ts';
@@ -77,11 +85,12 @@ export class RequestBuilder {
 
   private headersFor(order: ClientOrder, route: Route, values: Values): Record<string, string> {
     const { customer, effect } = order;
+    const service = ownServiceAt(route.at, this.context.spec).name;
     const server = serverAt(route.at, this.context.spec);
     /** A step of `given` that goes to a provider gets neither the customer's cookies nor the server's headers. */
     const isOfCustomer = customer !== undefined && effect.at === undefined;
     const common = isOfCustomer
-      ? { cookie: customer.cookieAt(sentPathOf(server, { route, values })), ...server.headers }
+      ? { cookie: customer.cookieAt(service, sentPathOf(server, { route, values })), ...server.headers }
       : {};
     const headers: Record<string, string> = {};
     for (const [name, text] of Object.entries<string | undefined>({ ...common, ...route.headers }))

@@ -8,7 +8,7 @@ import { asText, leavesOf, pointedAt } from '../../io/values.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import type { Meanings } from '../file/answer-schema.ts';
 import { nearestOf } from '../file/lookups.ts';
-import { type Effect, isFirst, type Route, routeOf, type WritingVerb } from '../file/spec.ts';
+import { type Effect, isFirst, ownServiceAt, type Route, routeOf, type WritingVerb } from '../file/spec.ts';
 import { type CallEvent, type Outcome, outcomeOfStatus } from '../history/events.ts';
 import type { Answer } from './client.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
@@ -71,7 +71,7 @@ export class ResponseReader {
       demands: demandOf(reply),
       ...this.wordsFor(reply, isSuccess, id),
     });
-    order.customer?.takeCookies(reply);
+    order.customer?.takeCookies(ownServiceAt(route.at, this.context.spec).name, reply);
     if (isSuccess) {
       Object.assign(request, { text: reply.text, id });
       if (meaning === undefined) this.noteUnmatchedSuccess(request, route, reply);

@@ -4,6 +4,7 @@ import { asText, filled, leavesOf, pointedAt } from '../../io/values.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import { nearestOf, placeOf } from '../file/lookups.ts';
 import { databasesOf, type Invariant, ownServiceAt, routeText, type Spec, type Term } from '../file/spec.ts';
+import { CLIENT, callsIn } from '../history/events.ts';
 import type { InvariantReading, TermReading } from '../history/history.ts';
 import { isDecimal, sumOf, totalOf } from '../history/sums.ts';
 import { pathOf } from './client.ts';
@@ -37,7 +38,9 @@ async function valuesOf(session: Session, term: Term, customers: readonly Custom
   const byQuery = new Map<string, string | undefined>();
   for (const customer of customers) {
     const order = orderOf(customer, term);
-    if (!session.requests.canSend(order)) {
+    const canSend = session.requests.canSend(order);
+    if (!canSend && wasOnlyRefused(customer, session)) continue;
+    if (!canSend) {
       lookups.miss(place, `this term of ${term.name} was never read: it needs a value that no response had`, true);
       byQuery.set(customer.name, undefined);
       continue;
@@ -49,7 +52,7 @@ async function valuesOf(session: Session, term: Term, customers: readonly Custom
       pathOf(message),
       filled([route.run, route.sql, route.where], values),
       payload,
-      headers,
+      route.call === undefined ? undefined : headers,
     ]);
     if (byQuery.has(query)) continue;
     const answer = await read(session, order);
@@ -64,6 +67,15 @@ async function valuesOf(session: Session, term: Term, customers: readonly Custom
     byQuery.set(query, totalOf(items.map((item) => amountOf(item, term, session.context.spec))));
   }
   return [...byQuery.values()];
+}
+
+/** Each request that could have given it a further value was refused. So what that value would name does not exist. */
+function wasOnlyRefused({ name }: Customer, { context: { events, spec } }: Session): boolean {
+  const keeping = spec.actions.filter(({ routes }) => routes.some(({ keep }) => keep !== undefined));
+  const requests = callsIn(events).filter(
+    ({ from, subject, effect }) => from === CLIENT && subject === name && keeping.some((each) => each.name === effect),
+  );
+  return requests.length > 0 && requests.every(({ outcome }) => outcome === 'refused');
 }
 
 /** The `sum` of SQL is null if it has no rows. */

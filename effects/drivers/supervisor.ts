@@ -7,7 +7,7 @@ import { CouldNotRun } from '../../io/could-not-run.ts';
 import { signal } from '../../io/launch/tree.ts';
 import type { Values } from '../../io/values.ts';
 import { nearHorizonOf } from '../file/horizon.ts';
-import { MINUTE } from '../file/lengths.ts';
+import { MINUTE, SECOND } from '../file/lengths.ts';
 import { hasPort } from '../file/spec.ts';
 import { firstJobCallIn } from '../history/jobs.ts';
 import type { Instance } from '../sandbox/instance.ts';
@@ -26,6 +26,9 @@ interface LaunchOptions extends Pick<Handlers, 'linger'> {
 
 /** In real time, a system is left alone for so many times `limits.settleMs` before the first request. */
 const SETTLES_OF_ROUTINE = 3;
+
+/** A service that exits at its start may need another one that is still starting. */
+const backoffAfter = (crashes: number): number => Math.min(MINUTE, SECOND * 4 ** (crashes - 1));
 
 export class Supervisor {
   /** Of all instances together. */
@@ -168,7 +171,8 @@ export class Supervisor {
 
   /**
    * Starts the services of a system, unless an earlier run has left them. Workers and further replicas may need the tables that a
-   * server makes when it starts, so they come second. Then all are left alone, and show their routine.
+   * server makes when it starts, so they come second, unless a server exits and may need them. Then all are left alone, and
+   * show their routine.
    */
   async openSystem(): Promise<void> {
     const { deployment, watchdog } = this.run;
@@ -183,10 +187,11 @@ export class Supervisor {
     watchdog.stopWatching();
     this.isOpeningSystem = true;
     deployment.isStarting = true;
-    for (const group of [missing.filter(isFirstServer), missing.filter((each) => !isFirstServer(each))]) {
-      for (const instance of group) this.start(instance);
-      await Promise.all(group.map((instance) => this.awaitUp(instance)));
-    }
+    const firstServers = missing.filter(isFirstServer);
+    const exits = firstServers.map((instance) => this.start(instance).exited);
+    await Promise.race([Promise.all(firstServers.map((instance) => this.awaitUp(instance))), ...exits]);
+    for (const instance of missing.filter((each) => !isFirstServer(each))) this.start(instance);
+    await Promise.all(missing.map((instance) => this.awaitUp(instance)));
     await this.leaveAlone();
     await Promise.all(missing.map((instance) => this.awaitUp(instance)));
     this.isOpeningSystem = false;
@@ -314,6 +319,8 @@ export class Supervisor {
       watchdog.throwIfHalted();
       const hasWorked = now() - startedAt >= MINUTE || firstJobCallIn(events, firstEvent) !== undefined;
       if (!program.isKilled) this.noteOwnEnd(instance, program, hasWorked);
+      watchdog.throwIfHalted();
+      if (this.isOpeningSystem) await scheduler.hold({ mostMs: backoffAfter(this.crashes.get(instance) ?? 1) });
       watchdog.throwIfHalted();
       this.start(instance);
     };

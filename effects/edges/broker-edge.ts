@@ -86,6 +86,7 @@ export class BrokerEdge implements InstalledServer {
       mayRestartCallee: service.has?.includes('restart') === true,
       sort: message.sort,
       label: `${message.verb} ${shapeOfName(message.subject, host)}`.trimEnd(),
+      content: message.content,
       isGone: () => !near.readable,
       open: (event) => this.transportOf(message, event, host),
     });

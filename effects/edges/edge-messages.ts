@@ -2,11 +2,13 @@
  * Makes a message of what one service sends to another, or exchanges with a broker. Its *sort* chooses its faults, whatever its
  * protocol. What a service sends again and again before the first request is its routine, and gets none.
  */
+import { createHash } from 'node:crypto';
 import type { MessageFault } from '../../harness/search/faults.ts';
 import { WAITS } from '../clock/time.ts';
 import { shapeOfKey } from '../database/commands.ts';
 import type { CallEvent, MessageSort } from '../history/events.ts';
 import { onEdge } from '../history/points.ts';
+import { unseen } from '../history/unseen.ts';
 import type { Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { Host } from './host.ts';
@@ -18,6 +20,8 @@ export interface EdgeMessage {
   readonly mayRestartCallee: boolean;
   readonly sort: MessageSort;
   readonly label: string;
+  /** What it says beyond its label, such as the query and the body of a call. */
+  readonly content?: string | undefined;
   isGone(): boolean;
   open(event: CallEvent): Transport;
 }
@@ -48,6 +52,8 @@ export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void
   const place = placeOf(message);
   if (polls.isLearningRoutine && sort === 'read') polls.learnRoutine(place);
   else if (polls.isLearningRoutine) polls.noticeIdleWrite(place);
+  const form = formOf(message);
+  if (polls.isLearningRoutine) polls.noticeIdleForm(place, form);
 
   const isRecorded = host.isTrying || host.phase !== undefined || host.isRecordingStatements;
   if (!isRecorded || host.signal.aborted) {
@@ -57,7 +63,8 @@ export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void
     return;
   }
 
-  const isRoutine = polls.isRoutine(place);
+  const isRoutine = polls.isRoutineInForm(place, form);
+  if (isRoutine && sort === 'call') host.unseen.push(unseen('routine-call', { call: place }));
   if (!isRoutine) polls.noticeCall(place);
   const isPossible = (fault: MessageFault) =>
     fault === 'restart' ? message.mayRestartCallee : caller.service.hasFaults;
@@ -80,6 +87,12 @@ export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void
     }),
   });
 }
+
+/** Equal for two heartbeats, which differ only in their numbers and ids. */
+const formOf = ({ content = '' }: EdgeMessage): string =>
+  createHash('sha1')
+    .update(content.replace(/[\w.:+-]+/g, (word) => (/\d/.test(word) ? '?' : word)))
+    .digest('hex');
 
 function placeOf({ caller: { service }, callee, sort, label }: EdgeMessage): string {
   return sort === 'deliver' ? onEdge(callee, service.name, label) : onEdge(service.name, callee, label);

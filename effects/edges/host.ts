@@ -9,6 +9,10 @@ export interface Host extends StoreHost {
     readonly credentials: { addRequest(url: string, headers: object): void };
     notice(request: RawRequest): void;
   };
+  readonly polls: StoreHost['polls'] & {
+    noticeIdleForm(place: string, form: string): void;
+    isRoutineInForm(place: string, form: string): boolean;
+  };
   readonly supervisor: {
     /** The replica of a service that gets the next call. It resolves once that has started. */
     reach(service: string): Promise<Instance>;

@@ -38,6 +38,7 @@ export async function passHttpCall(
     mayRestartCallee: callee.hasFaults,
     sort: READING_METHODS.includes(method) ? 'read' : 'call',
     label: `${method} ${shapeOfName(url.replace(/\?.*/s, ''), host)}`,
+    content: `${url.split('?')[1] ?? ''} ${body.toString('latin1')}`,
     isGone: () => !socket.readable,
     open: (event) => new HttpCall(host, event, { incoming, outgoing, body }),
   });

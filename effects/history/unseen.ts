@@ -17,6 +17,8 @@ const MET = {
   'unnamed-port': 'faults at calls to {service} on {port}, which the file does not name',
   'unknown-protocol':
     "faults at most messages to {service}, which are not HTTP/1: only those with the order's id, or else the first few, get them",
+  'routine-call':
+    'faults at "{call}", which its caller also sends while it is idle: if it takes a job, the loss of its reply was not tried',
   'sum-unread':
     'the sum {sum} in the runs in which a customer never got a value that a term needs: read that term by {order}, or for all customers',
   'no-replica': 'a race between two instances of {services}: if several are deployed, write "replicas": 2',

@@ -49,6 +49,15 @@ function calleesOf({ ownServices, installed, isSystem }: Spec): ReadonlyMap<stri
   ]);
 }
 
+/** Its variables name another service as a host, and never its own loopback. */
+function callsByName({ name, env, run }: OwnService, spec: Spec): boolean {
+  const values = Object.entries({ ...spec.env, ...env }).map(([variable, value]) => `${variable}=${value}`);
+  const isHostIn = (callee: string) =>
+    values.some((value) => new RegExp(`(//|@|HOST=)${callee}(:\\d|/|$)`, 'i').test(value));
+  const others = [...calleesOf(spec).keys()].filter((callee) => callee !== name);
+  return others.some(isHostIn) && !/localhost|127\.0\.0\.1/.test([...values, run].join(' '));
+}
+
 function tenantsOf(service: OwnService): readonly Tenant[] {
   const alias = service.replicas === 1 ? service.name : undefined;
   return instanceNamesOf(service).map((instance, index) => ({
@@ -128,10 +137,10 @@ export class Topology {
   }
 
   /** Listens on the loopback of the hub, and of each host whose instance does not need that port. Port 0 is any free one. */
-  async listenOnEveryHost(wanted: number, acceptor: Accept): Promise<number> {
+  async listenOnEveryHost(wanted: number, acceptor: Accept, except: readonly string[] = []): Promise<number> {
     const port = await this.listen(this.hub, wanted, acceptor);
     for (const [instance, { network }] of this.ownHosts) {
-      if (this.hostOf(instance).port === port) continue;
+      if (this.hostOf(instance).port === port || except.includes(instance)) continue;
       await this.listen(network, port, (socket) => {
         this.origins.set(socket, instance);
         acceptor(socket);
@@ -168,18 +177,22 @@ export class Topology {
     return undefined;
   }
 
-  /** A port that only one service has also leads there from `localhost`, as on the machine of a developer. */
+  /**
+   * A port that only one service has also leads there from `localhost`, as on the machine of a developer. A service that calls the
+   * others by their names keeps its ports for itself, as in a container.
+   */
   private async openEntrancesByName(): Promise<void> {
     const { services: mocks, allow = [] } = this.spec;
     const callees = [...calleesOf(this.spec)];
     const webPorts = mocks.some(({ host }) => host !== undefined) ? [80, 443] : [];
     const usedPorts = [...callees.map(([, port]) => port), ...mocks.map(({ port }) => port), ...allow, ...webPorts];
+    const inContainers = this.spec.ownServices.filter((each) => callsByName(each, this.spec)).flatMap(instanceNamesOf);
     for (const [index, [name, fixedPort]] of callees.entries()) {
       const port = fixedPort ?? PORT_ON_OWN_HOST;
       await this.listen(this.hub, port, this.acceptorFor(name), addressOfCallee(index));
       this.entrances.set(name, { host: name, port });
       if (usedPorts.filter((each) => each === port).length === 1)
-        await this.listenOnEveryHost(port, this.acceptorFor(name));
+        await this.listenOnEveryHost(port, this.acceptorFor(name), inContainers);
     }
   }
 

@@ -1,7 +1,7 @@
 /**
  * Leaves out the faults at calls between services that can show nothing new. The run has shown what each callee did while it handled
  * a call:
- * - A GET during which it wrote nothing is a read, and keeps only its rival.
+ * - A GET during which it only read from a store is a read, and keeps only its rival. Without a store, its writes would not be seen.
  * - If it sent a statement, a rival meets the call there, just as it would on the call's way.
  */
 import type { Point } from '../../harness/search/tree.ts';
@@ -31,7 +31,7 @@ export function withoutNeedlessFaults(points: readonly Point[], events: readonly
     const tries = calls.filter((call) => call.place === place && (call.sort === 'read' || call.sort === 'call'));
     if (tries.length === 0) return point;
     if (companion === undefined) {
-      const isPlainRead = tries.every((call) => call.sort === 'read' && !leadsToWrite(call));
+      const isPlainRead = tries.every((call) => call.sort === 'read' && leadsToStatement(call) && !leadsToWrite(call));
       return isPlainRead ? { ...point, faults: [] } : point;
     }
     return tries.every(leadsToStatement)

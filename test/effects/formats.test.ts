@@ -59,8 +59,8 @@ it.each([
   [['s=1; Domain=shop.test; Secure; HttpOnly; SameSite=Strict', '__Host-t=2; Secure; Path=/'], 's=1; __Host-t=2'],
 ])('after the cookies %j a customer sends %s', (lines, sent) => {
   const customer = new Customer('one');
-  customer.takeCookies({ ...NO_ANSWER, headers: { 'set-cookie': lines } });
-  expect(customer.cookieAt('/shop/pay?x=1')).toBe(sent);
+  customer.takeCookies('shop', { ...NO_ANSWER, headers: { 'set-cookie': lines } });
+  expect(customer.cookieAt('shop', '/shop/pay?x=1')).toBe(sent);
 });
 
 it.each([
@@ -146,4 +146,14 @@ describe('a payment page says when it ends', () => {
     const [, , session] = await mock({}, { preset: 'adyen' })('POST /v72/sessions', { expiresAt });
     expect(Date.parse(Object(session).expiresAt)).toBe(Date.parse(expiresAt));
   });
+});
+
+it('a service gets its own cookie of a name, and the other cookies of all services', () => {
+  const customer = new Customer('order-1a');
+  customer.takeCookies('shop', { ...NO_ANSWER, headers: { 'set-cookie': ['session=a', 'cart=1'] } });
+  customer.takeCookies('wallet', { ...NO_ANSWER, headers: { 'set-cookie': ['session=b'] } });
+  expect([customer.cookieAt('shop', '/'), customer.cookieAt('wallet', '/')]).toEqual([
+    'session=a; cart=1',
+    'session=b; cart=1',
+  ]);
 });

@@ -83,7 +83,9 @@ function setupOf(
     const path = relative(here, onHost);
     if (!files.exists(onHost)) guess(`${name}: ${path} is missing. Make it, or remove it from "setup".`);
     if (/^\s*(?:create\s+(?:database|user|role)|use\s|\\c(?:onnect)?\s)/im.test(files.text(onHost) ?? ''))
-      guess(`${name}: ${path} makes or chooses databases or users. Remove that: this service is one database.`);
+      guess(
+        `${name}: ${path} makes or chooses databases or users. Remove that, unless the services use several databases of it.`,
+      );
     if (inContainer.endsWith('.sql')) return `${client} < ${shellWord(path)}`;
     if (inContainer.endsWith('.sql.gz')) return `gzip -dc ${shellWord(path)} | ${client}`;
     if (inContainer.endsWith('.sh')) guess(`${name}: ${path} is not run. Add what it does to "setup", with: ${client}`);

@@ -11,11 +11,12 @@ export const MADE_UP_PASSWORD = 'made-up-password';
 /** A token has only letters and digits, so that it needs no quotes in a command or a URL. */
 const TOKEN = /FINALITYSECRET(\d+)X/g;
 
-const CREDENTIAL = /secret|token|passw(?:or)?d|passphrase|apikey|credential|requirepass|_pwd|auth$/;
+const CREDENTIAL =
+  /secret|token|passw(?:or)?d|passphrase|apikey|credential|requirepass|_pwd|auth$|(?<!by|com)pass$|mnemonic|seed_?(?:phrase|words)/;
 const CREDENTIAL_WORD = /(?:^|_)(?:keys?|pass|pw|salt|pepper|creds)\d*(?:_|$)/;
 /** Such a name says where a secret is or how it is used, or it is the key of a message. */
 const SETTING =
-  /_(?:ur[il]|endpoint|host|port|file|path|dir|header|name|type|mode|ttl|ms|seconds|minutes|hours|days|length|prefix)$|(?:routing|binding|partition)_?key/;
+  /_(?:ur[il]|endpoint|host|port|file|path|dir|header|name|type|mode|ttl|ms|seconds|minutes|hours|days|length|prefix|expires_in|expiry|expiration|lifetime)$|(?:routing|binding|partition)_?key/;
 
 const wordsOf = (name: string): string => name.replace(/(?<=[a-z])(?=[A-Z])|[.-]/g, '_').toLowerCase();
 
@@ -31,6 +32,7 @@ export type Span = readonly [start: number, end: number];
 const SECRET_PLACES: readonly RegExp[] = [
   /:\/\/[^\s/:]*:(?!\d{1,5}(?:[/,;\s]|$))(?<secret>(?:(?!:\/\/).)+)@/dg,
   /\b(?:nats|tls):\/\/(?<secret>[^\s/:@]+)@/dg,
+  /\bhttps?:\/\/\S+\/(?<secret>(?=[\w-]*\d)(?=[\w-]*[a-zA-Z])[\w-]{24,})(?=[/?\s]|$)/dg,
   /^[\w.-]+:(?<secret>.+)@tcp\(/dg,
   /(?<![\w.-])(?<name>[\w.-]+) ?=(?=(?<secret>"[^"]*"|'[^']*'|[^;]+(?=;)|[^\s;&,]+))/dg,
   /(?<![\w-])--?(?<name>[\w.-]+)\s+(?=(?<secret>"[^"]*"|'[^']*'|[^\s-]\S*))/dg,

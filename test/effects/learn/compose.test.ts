@@ -229,6 +229,11 @@ describe('secrets', () => {
     expect([services.a?.env, services.b?.env]).toEqual([undefined, { API_TOKEN: '{env.API_TOKEN_2}' }]);
   });
 
+  it('leaves out a key in the path of a URL', () => {
+    const files = { 'a.env': 'RPC_URL=https://node.test/v3/qqq1a2b3c4d5e6f7a8b9c0d1e2f3' };
+    expect(textOfDraft({ services: { a: { build: '.', env_file: 'a.env' } } }, { files })).not.toContain('qqq');
+  });
+
   it('lets none reach a draft, wherever it comes from and however it is used', () => {
     const secrets = fc
       .string({ unit: fc.constantFrom(...'aZ9!#%&*+-./:=?@^_ '), maxLength: 6 })
@@ -236,6 +241,8 @@ describe('secrets', () => {
     const places = [
       (value: string) => ['DB_PASSWORD', value],
       (value: string) => ['stripeApiKey', value],
+      (value: string) => ['SMTPPASS', value],
+      (value: string) => ['WALLET_MNEMONIC', value],
       (value: string) => ['DATABASE_URL', `postgres://app:${value}@db/shop`],
       (value: string) => ['PARTNER', `https://app:${value}@partner.test/v1`],
       (value: string) => ['CONNECTION', `Host=db;Password=${value};Database=shop`],
