@@ -59,9 +59,9 @@ export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly La
     unknownPattern(trace);
 
   const tries = calls.filter(({ place }) => place === trace.hit?.place).slice(0, 2);
-  const betweenServices = calls.filter(({ sort }) => sort === 'call' || sort === 'deliver').slice(0, MAX_MESSAGES);
-  for (const call of [...pattern.culprits, ...tries, ...betweenServices, ...writes.slice(-MAX_MESSAGES)])
-    failure.mentioned.add(call);
+  const betweenServices = firstTwoOfEach(calls.filter(({ sort }) => sort === 'call' || sort === 'deliver'));
+  const shown = [...betweenServices.slice(0, MAX_MESSAGES), ...firstTwoOfEach(writes).slice(-MAX_MESSAGES)];
+  for (const call of [...pattern.culprits, ...tries, ...shown]) failure.mentioned.add(call);
   const lacks =
     missing.length === 0 ? '' : `Unlike without faults, ${listOf(missing.map(({ name }) => name))} never took effect`;
   const terms = finding.reason.code === 'invariant/sum' ? `. Of the sum's terms, ${finding.cause}` : '';
@@ -72,6 +72,10 @@ export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly La
 }
 
 const timesIn = (names: readonly string[], name: string): number => names.filter((each) => each === name).length;
+
+/** So that a heartbeat does not fill the screen. */
+const firstTwoOfEach = (calls: readonly CallEvent[]): readonly CallEvent[] =>
+  calls.filter((call) => calls.filter(({ place }) => place === call.place).indexOf(call) < 2);
 
 function listOf(all: readonly string[]): string {
   const names = [...new Set(all)];
@@ -159,8 +163,10 @@ function neverPublished({ hit, writes, missing }: Trace): Pattern | undefined {
   const service = hit && senderOf(hit);
   const lacksPublication = missing.some(({ sender, isPublication }) => sender === service && isPublication);
   const write = writes.findLast((each) => senderOf(each) === service);
-  if (service === undefined || !lacksPublication || write === undefined) return undefined;
-  return { code: 'edge/never-published', text: `${nameOfWrite(write)} took effect`, service, culprits: [write] };
+  if (service === undefined || !lacksPublication) return undefined;
+  const code = 'edge/never-published';
+  if (write !== undefined) return { code, text: `${nameOfWrite(write)} took effect`, service, culprits: [write] };
+  return hit?.sort === 'publish' ? { code, text: '', service, culprits: [hit] } : undefined;
 }
 
 /** An instance has read from a store and was held there. A concurrent request has made a write, and the instance then the same. */

@@ -41,6 +41,8 @@ interface Conditions {
   readonly isSystem: boolean;
   /** On the program's clock, in ms. */
   now(): number;
+  /** By how much the harness has moved that clock. Undefined in real time. */
+  offset(): number | undefined;
   /** No request is open. */
   isIdle(): boolean;
   /** Whatever the program does at the moment comes from one of its slow timers. */
@@ -69,6 +71,8 @@ export class Polls {
   /** When each write first came while the routine was learnt, and how much later it must come again to be a part of that. */
   private readonly firstIdleWrites = new Map<string, number>();
   private leastSpanMs = 0;
+  /** By place, the clock's offset at its latest call. */
+  private readonly offsets = new Map<string, number | undefined>();
   private readonly knownTransactions: readonly string[];
   private readonly conditions: Conditions;
 
@@ -163,6 +167,7 @@ export class Polls {
   noticeCall(place: string): void {
     const isLearning = this.isLearningRoutine && !this.conditions.isSystem;
     if (!this.conditions.isIdle() && !isLearning) return;
+    if (this.conditions.isSystem && !this.hasClockMovedFor(place)) return;
     this.calls.count(place);
     if (!this.conditions.isLate() || this.quickCalls.has(place)) this.quickCalls.count(place);
   }
@@ -187,9 +192,17 @@ export class Polls {
     return this.knownTransactions.includes(withoutResponses(fingerprint)) && !this.responses.isUnusual(fingerprint);
   }
 
+  /** A saga may send one message any number of times at once, such as the replies to its orchestrator. A poller waits for its timer. */
+  private hasClockMovedFor(place: string): boolean {
+    const [before, now] = [this.offsets.get(place), this.conditions.offset()];
+    this.offsets.set(place, now);
+    return now === undefined || now !== before;
+  }
+
   /** How often the call may come without being a poll. */
   private roundsOfWork(place: string): number {
-    const orderCount = this.changing.has(place) ? Math.max(1, this.conditions.orderCount()) : 1;
+    const isForEachOrder = this.conditions.isSystem || this.changing.has(place);
+    const orderCount = isForEachOrder ? Math.max(1, this.conditions.orderCount()) : 1;
     return this.leastRoundsOfWork * orderCount;
   }
 

@@ -148,6 +148,7 @@ export class RunContext {
       isFaultless: this.isFaultless,
       isSystem: spec.isSystem,
       now: this.now,
+      offset: () => (this.scheduler.isVirtual ? deployment.offset : undefined),
       isIdle: () => this.phase === 'background' && !this.faults.isQuerying,
       isLate: () => this.scheduler.isLate,
       orderCount: () => orderCountIn(this.events),

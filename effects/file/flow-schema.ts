@@ -95,7 +95,7 @@ export const invariant = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'Under `clock`: it need only hold once the time at the end of a run has passed, as when it looks for holds that should have expired.',
+      'It need only hold once the time at the end of a run has passed, as when it looks for holds that should have expired.',
     ),
 });
 

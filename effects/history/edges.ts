@@ -35,7 +35,7 @@ export function senderOf({ place = '', from, sort }: CallEvent): string {
 
 /** A statement that has changed something, as far as its response tells, or a publication that has reached its broker. */
 export function isLastingWrite(call: CallEvent, events: readonly Event[]): boolean {
-  if (call.sort === 'publish') return call.fault !== 'request-lost';
+  if (call.sort === 'publish') return call.fault !== 'request-lost' && call.isRoutine !== true;
   return hasWritten(call, events) && !hasFoundNothing(call);
 }
 

@@ -1,7 +1,7 @@
 /** The command of a container as it runs without one: in a folder of the project, and with the project's paths. */
 import { posix, relative, resolve } from 'node:path';
 import type { Container } from './container.ts';
-import { hostPathOf } from './mounts.ts';
+import { hostPathOf, type Mount } from './mounts.ts';
 import type { Project, Variables } from './project.ts';
 import { lineOf } from './words.ts';
 
@@ -27,6 +27,15 @@ export function commandOf(container: Container, project: Project): Command {
   const ofWorkdir = hostPathOf(workdir, mounts, files);
   const cwd = ofWorkdir !== undefined && files.names(ofWorkdir) !== undefined ? ofWorkdir : (context ?? folder);
   const fromCwd = (path: string) => relative(cwd, path).replace(/^(?!\.\.?\/|\.\.$)(?=.)/, './') || '.';
+
+  const isMoved = ({ inContainer, onHost }: Mount) =>
+    inContainer.startsWith(posix.join(workdir, '/')) &&
+    files.names(onHost) !== undefined &&
+    resolve(cwd, posix.relative(workdir, inContainer)) !== onHost;
+  for (const { inContainer, onHost } of mounts.filter(isMoved))
+    guess(
+      `${name}: its container has ${fromCwd(onHost)} at ${posix.relative(workdir, inContainer)}. If the service needs it there, link it, or run it in a copy.`,
+    );
 
   const onHost = (path: string): string => {
     const found = hostPathOf(posix.resolve(workdir, path), mounts, files);

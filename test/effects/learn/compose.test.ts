@@ -305,3 +305,13 @@ it('makes of any services a draft that lacks at most commands and ports, or an e
   });
   fc.assert(property, { seed: seedOr(1), numRuns: 500 });
 });
+
+it('says if the image has a folder elsewhere than the project', () => {
+  const files = {
+    Dockerfile: 'FROM python\nWORKDIR /app\nCOPY . .\nCOPY common shop/common\nCMD ["flask"]',
+    'common/a.py': '',
+  };
+  expect(textOfDraft({ services: { a: { build: '.' } } }, { files })).toContain(
+    'its container has ./common at shop/common',
+  );
+});

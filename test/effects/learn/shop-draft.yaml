@@ -5,9 +5,11 @@ guessed:
   - "These fields are for Docker, and need nothing here: restart."
   - 'wallet-api: an effects file does not allow its name "wallet.api", so it was renamed, also in variables and commands. Change that host name where your code has it.'
   - "db: it is no longer reached as pg, so variables and commands now say db. If your code has such a host name, give that name to the service."
+  - "orders: its container has ../lib at lib. If the service needs it there, link it, or run it in a copy."
   - "orders: it has 2 replicas in place of 3. Keep that: two are enough."
   - 'gateway: it is a gateway, so it has "faults: false". Put nginx 1.19.5 or later on the PATH.'
   - 'gateway: it is first, so it gets the requests without "at". Move another up if not.'
+  - "migrate: its container has ../lib at lib. If the service needs it there, link it, or run it in a copy."
   - 'migrate: it seems to run once, so it is in the "setup" of db. Check that it takes its address and login from the placeholders there.'
   - "db: postgis/postgis:16-3.4 has extensions. Install those that you use beside the machine's server."
   - 'db: sql/3-more.sh is not run. Add what it does to "setup", with: psql -q -v ON_ERROR_STOP=1 {db.url}'

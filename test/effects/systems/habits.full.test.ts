@@ -27,6 +27,7 @@ const BY_RECEIPT = {
 describe.each([
   ['a GET that writes to no store', withHabit('get')],
   ['a heartbeat on the path of the work', withHabit('rpc')],
+  ['a long saga on one path', withHabit('steps')],
   ['a term that needs the id of a refused order', { ...withHabit('declines'), ...BY_RECEIPT }],
   [
     'a heartbeat in the queue of the work',

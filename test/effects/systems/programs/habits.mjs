@@ -2,6 +2,7 @@
 //   get:      the debit is a GET.
 //   rpc:      the debit and a heartbeat have the same path.
 //   declines: the shop does not retry, but declines the order. Its twin leaves the retry to the client.
+//   steps:    it is a saga in the background, with ten calls of one path.
 //   queue:    the debit and a heartbeat have the same queue. The bug: the wallet acknowledges nothing.
 import { readdirSync, writeFileSync } from 'node:fs';
 import amqp from 'amqplib';
@@ -33,6 +34,14 @@ function send(message) {
 }
 
 async function pay(order) {
+  if (HABIT !== 'steps') return debitAndSell(order);
+  setTimeout(async () => {
+    for (let step = 1; step < 10; step++) await send({ step }).catch(() => {});
+    await debitAndSell(order);
+  }, 1_000);
+}
+
+async function debitAndSell(order) {
   const debit = (attempt) => send({ order, key: FIXED ? order : attempt });
   await debit(1).catch((error) => {
     if (HABIT === 'declines') throw FIXED ? error : new Refusal();
