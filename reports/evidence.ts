@@ -142,7 +142,10 @@ function findingOf(finding: NonNullable<CaseResult['finding']>): NonNullable<Evi
   const notes = [
     { label: 'Faults', text: `${faults}${flaky}${more}` },
     ...(passes === undefined ? [] : [{ label: 'Passes', text: passes }]),
-    ...others.map((each) => ({ label: 'Also', text: `${each.faults}: ${each.cause}${each.fix === '' ? '' : `. Fix: ${each.fix}`}` })),
+    ...others.map((each) => ({
+      label: 'Also',
+      text: `${each.faults}: ${each.cause}${each.fix === '' ? '' : `. Fix: ${each.fix}`}`,
+    })),
   ];
   return { harm, cause, notes };
 }
