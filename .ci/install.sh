@@ -51,6 +51,7 @@ install_programs() {
     apt_install rabbitmq-server libbtm-java libgeronimo-jta-1.2-spec-java libmariadb-java libslf4j-java
   # `.ci/run` does not run Python's clients of RabbitMQ.
   [ -z "${CHECKS:-}" ] || python3 -c 'import kombu, pika' 2>/dev/null || apt_install python3-kombu python3-pika
+  [ -z "${CHECKS:-}" ] || command -v nginx >/dev/null || apt_install nginx-light
   [ -z "${CHECKS:-}" ] || from_conda_forge mongod mongodb=7.0.34
   from_conda_forge temporal temporalio-cli=1.7.0
   # `.ci/run` does not compile the starter and the tutorial in Go.
