@@ -64,7 +64,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   learn: {
     task: TEST,
-    description: 'draft an effects file from a script, a test, HAR, OpenAPI or Compose',
+    description: 'draft an effects file from a run, Compose, HAR or OpenAPI',
     load: async () => (await import('../commands/learn.ts')).learnCommand(),
   },
   schema: {
