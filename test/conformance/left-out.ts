@@ -23,43 +23,44 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
     'the contract allows it: the kit repeats a post only after `lookup` has said absent, so a forgotten key does no harm',
   'hooks/reported/double-commit': 'it spoils only balances that no answer shows, and no file gives it a reconciliation',
 
-  'effects/timeouts/06':
+  'effects/timeouts/06-refund-tasks':
     "it needs a client that repeats its request after the provider has forgotten the key, which the harness's never does",
-  'effects/timeouts/10':
+  'effects/timeouts/10-cafe-loyalty-wallet':
     'it needs two credits of different ages, and a balance that is read when only one has expired; invariants are read at the end',
 
   'saga/search-alone/recoversOnePage': VOLUME,
   'saga/search-alone/recoversTheLatest': VOLUME,
   'saga/search-alone/sleepsInItsWorkers': VOLUME,
 
-  'coordinator/first/optional-not-resumed': ONLY_WARNED,
-  'coordinator/second/optional-not-resumed': ONLY_WARNED,
+  'coordinator/python-futures/optional-not-resumed': ONLY_WARNED,
+  'coordinator/python-generators/optional-not-resumed': ONLY_WARNED,
 
   'delegator/search-alone/servesOnePage': VOLUME,
   'delegator/search-alone/loadsTheLatest': VOLUME,
   'delegator/search-alone/leaksItsWorkers': VOLUME,
-  'delegator/third/harmless-freed-at-cancel': 'the contract allows it: the gate does not apply to such tasks (GATE-02)',
-  'delegator/fifth/outbox-message-id': 'an unanswered question that is sent again as it is counts as the same attempt',
+  'delegator/trust/harmless-freed-at-cancel': 'the contract allows it: the gate does not apply to such tasks (GATE-02)',
+  'delegator/recovery/outbox-message-id':
+    'an unanswered question that is sent again as it is counts as the same attempt',
   'delegator/search-alone/overlooksTheReceiptInTheCancel': 'it asks again, and a schedule answers that in the end',
   'delegator/search-alone/takesUnknownTasksForUndone':
     'it needs one rare answer, which the default seed does not bring about',
 
   'agent/search-alone/loadsItsLatestStatements': VOLUME,
   'agent/search-alone/leavesCanceledTasksInItsQueue': VOLUME,
-  'agent/first/receipt-when-queued':
+  'agent/orders/receipt-when-queued':
     'never caught: the receipt is less than `callMs` early, and a probe may be that late',
-  'agent/first/one-more-call': MOMENT,
-  'agent/first/canceled-means-quiet': MOMENT,
-  'agent/first/claimed-means-done': MOMENT,
-  'agent/first/refund-again-after-crash': MOMENT,
-  'agent/second/reversals-marked-first': MOMENT,
-  'agent/second/reversal-replayed': MOMENT,
-  'agent/second/no-lock':
+  'agent/orders/one-more-call': MOMENT,
+  'agent/orders/canceled-means-quiet': MOMENT,
+  'agent/orders/claimed-means-done': MOMENT,
+  'agent/orders/refund-again-after-crash': MOMENT,
+  'agent/orders-in-lots/reversals-marked-first': MOMENT,
+  'agent/orders-in-lots/reversal-replayed': MOMENT,
+  'agent/orders-in-lots/no-lock':
     'its questions wait for an open reversal, so a second one needs a timer of the program to fire within 5 ms',
-  'agent/third/crash-loses-open-call': MOMENT,
-  'agent/fourth/owner-not-stored': 'strangers can then see the task too, and only those who cannot must be refused',
-  'agent/fourth/declares-during-first-call': MOMENT,
-  'agent/fifth/completion-overwrites-cancel': MOMENT,
+  'agent/purchasing/crash-loses-open-call': MOMENT,
+  'agent/erp/owner-not-stored': 'strangers can then see the task too, and only those who cannot must be refused',
+  'agent/erp/declares-during-first-call': MOMENT,
+  'agent/task-ledgers/completion-overwrites-cancel': MOMENT,
 };
 
 /** `batch` is `ROLE/BATCH`. */

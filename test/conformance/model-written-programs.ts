@@ -23,7 +23,7 @@ interface Variant {
 }
 
 export interface Batch {
-  /** `agent/first` */
+  /** `agent/orders` */
   readonly name: string;
   readonly role: Role;
   readonly folder: string;

@@ -17,7 +17,7 @@ import { QUICK_START } from '../quick-start.ts';
 
 export interface Program {
   readonly role: RoleName;
-  /** `saga/fifth` */
+  /** `saga/python-generators` */
   readonly batch: string;
   readonly name: string;
   readonly right: boolean;

@@ -6,7 +6,7 @@ import { PROGRAMS } from '../programs.ts';
 
 const CASES = ['card', 'asked-at-once', 'killed-at-work', 'killed-in-the-reversal'];
 
-for (const batch of ['agent/fourth', 'agent/fifth']) {
+for (const batch of ['agent/erp', 'agent/task-ledgers']) {
   const designs = PROGRAMS.filter((each) => each.batch === batch && each.right).map(({ name }) => name);
   /** In `.ci/full` each right design meets one of the cases. */
   const forRight = (name: string) => ({ cases: sampleOf(CASES, CASES.length, designs.indexOf(name) % CASES.length) });

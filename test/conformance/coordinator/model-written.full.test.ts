@@ -15,5 +15,5 @@ function expectFixOnFirstScreen({ name }: Program, text: string): void {
 
 const forRight = (name: string) => ({ searchOnly: true, runs: sizeOf({ sample: 4, whole: 30 }), seed: seedFor(name) });
 
-for (const batch of ['coordinator/first', 'coordinator/second'])
+for (const batch of ['coordinator/python-futures', 'coordinator/python-generators'])
   describePrograms(batch, { forRight, expectText: expectFixOnFirstScreen });

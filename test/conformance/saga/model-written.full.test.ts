@@ -3,4 +3,4 @@ import { describePrograms } from '../describe-programs.ts';
 
 describeBatches('saga');
 /** `search.full.test.ts` tries the right designs. */
-for (const batch of ['saga/fourth', 'saga/fifth']) describePrograms(batch);
+for (const batch of ['saga/python-futures', 'saga/python-generators']) describePrograms(batch);

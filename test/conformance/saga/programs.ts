@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { QUICK_START } from '../../quick-start.ts';
 
 export interface Program {
-  /** `first/plain` */
+  /** `javascript-crashes/plain` */
   readonly name: string;
   readonly isRight: boolean;
   readonly target: string;
@@ -16,11 +16,11 @@ export const pathOf = (...parts: readonly string[]): string =>
 
 const readJson = <Value>(...parts: readonly string[]): Value => JSON.parse(readFileSync(pathOf(...parts), 'utf8'));
 
-/** The first batch hands a saga with a deadline of a month to a person at once, also where its label says right. */
+/** The batch `javascript-crashes` hands a saga with a deadline of a month to a person at once, also where its label says right. */
 export const WITH_LONG_TIMERS = `--import '${fileURLToPath(new URL('long-timers.mjs', import.meta.url))}'`;
 
 /** They follow version 0.1 of the contract, in real time. */
-const IN_JAVASCRIPT = ['first', 'second', 'third'].flatMap((batch) => {
+const IN_JAVASCRIPT = ['javascript-crashes', 'javascript-deadlines', 'javascript-retries'].flatMap((batch) => {
   const labels = readJson<Record<'right' | 'faulty', readonly { variant: string }[]>>(batch, 'expected.json');
   return [...labels.right, ...labels.faulty].map(
     (label): Program => ({
@@ -32,7 +32,7 @@ const IN_JAVASCRIPT = ['first', 'second', 'third'].flatMap((batch) => {
 });
 
 /** They follow version 0.2, and all but one have the virtual clock. */
-export const IN_PYTHON = ['fourth', 'fifth'].flatMap((batch) =>
+export const IN_PYTHON = ['python-futures', 'python-generators'].flatMap((batch) =>
   readJson<readonly { name: string; right: boolean }[]>(batch, 'programs.json').map(
     ({ name, right }): Program => ({
       name: `${batch}/${name}`,

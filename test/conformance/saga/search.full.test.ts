@@ -14,6 +14,6 @@ for (const program of PROGRAMS.filter(({ isRight }) => isRight)) {
 }
 
 test('the search finds a timer that overflows at a deadline of a month', async () => {
-  const plain = PROGRAMS.find(({ name }) => name === 'first/plain')?.target ?? '';
+  const plain = PROGRAMS.find(({ name }) => name === 'javascript-crashes/plain')?.target ?? '';
   expect(await firstFailureOf(plain.replace(WITH_LONG_TIMERS, ''))).toMatchObject({ label: 'CONTRACT-END' });
 });

@@ -11,7 +11,7 @@ const UNSEARCHED: Readonly<Record<string, string>> = {
   'no-prepare': 'unprepared-post-reply-lost',
 };
 
-for (const batch of ['sink/python', 'sink/python-second'])
+for (const batch of ['sink/python-storage', 'sink/python-handles'])
   describePrograms(batch, {
     forRight(name) {
       const only = UNSEARCHED[name];

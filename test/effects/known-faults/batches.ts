@@ -165,14 +165,14 @@ export const CLOCK_REPORTS: Batch = {
 export const TIMEOUTS: Batch = {
   folder: 'timeouts',
   faults: Object.entries({
-    '01/first': 'EFFECT-BOOKS.money',
-    '02/first': 'SAGA-DOUBLE.transfer',
-    '03/first': 'SAGA-DOUBLE.event',
-    '04/first': 'EFFECT-INVARIANT.one-booking-a-seat',
-    '05/first': 'EFFECT-INVARIANT.nothing-stays-reserved',
-    '07/second': 'SAGA-SUCCESS.return',
-    '08/first': 'EFFECT-OVERSOLD.withdraw',
-    '09/first': 'SAGA-DOUBLE.message',
+    '01-shop-orders/first': 'EFFECT-BOOKS.money',
+    '02-freight-escrow/first': 'SAGA-DOUBLE.transfer',
+    '03-partner-event-delivery/first': 'SAGA-DOUBLE.event',
+    '04-seat-booking/first': 'EFFECT-INVARIANT.one-booking-a-seat',
+    '05-warehouse-reservations/first': 'EFFECT-INVARIANT.nothing-stays-reserved',
+    '07-wallet-verification/second': 'SAGA-SUCCESS.return',
+    '08-custodial-wallet/first': 'EFFECT-OVERSOLD.withdraw',
+    '09-login-code-delivery/first': 'SAGA-DOUBLE.message',
   }).map(([name, rule]) => ({ name, rules: [rule], search: { only: 'time-passes', failFast: false } })),
   programOf(name, TWIN) {
     const file = fileAt(inCorpus(`effects/timeouts/${name}.effects.yaml`));

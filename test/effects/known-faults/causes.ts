@@ -1,4 +1,5 @@
-/** The failures in test/corpus/effects/causes/, causes-2/ and causes-3/, whose expected.json have the true causes. */
+/** The failures in the three `causes` batches of test/corpus/effects, whose expected.json have the true causes. */
+
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { testEffects } from '../../../runs/library/effects.ts';
@@ -8,7 +9,7 @@ import { flat } from '../tested.ts';
 import { replayedAsPlanned } from './replay.ts';
 
 /** The report of a replay, as one line. Each program has the saved failure of its trial beside it. `file` replaces its effects file. */
-export async function reportOf(program: string, batch = 'causes', file?: string): Promise<string> {
+export async function reportOf(program: string, batch: string, file?: string): Promise<string> {
   const at = (name: string) => inCorpus(`effects/${batch}/${program}/${name}`);
   const { steps }: SavedFailure = JSON.parse(readFileSync(at('failure.json'), 'utf8'));
   const { exitCode, text } = await replayedAsPlanned([steps], () =>

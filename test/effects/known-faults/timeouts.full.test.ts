@@ -16,8 +16,10 @@ for (const fault of TIMEOUTS.faults)
   });
 
 test('a request that stays pending after a pause gets a warning, unless its effect follows', async () => {
-  const schedule = written(savedFailureOf('07/first', caughtBy(TIMEOUTS.folder, '07/second')));
-  const textOf = async (twin: Twin) => flat((await run('07/first', twin, { schedule })).text);
+  const schedule = written(
+    savedFailureOf('07-wallet-verification/first', caughtBy(TIMEOUTS.folder, '07-wallet-verification/second')),
+  );
+  const textOf = async (twin: Twin) => flat((await run('07-wallet-verification/first', twin, { schedule })).text);
   expect(await textOf('faulty')).toContain('deposit stayed pending, and no call for return came');
   expect(await textOf('repaired')).not.toContain('stayed pending');
 });

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { verified } from '../../sims/generic-engine/fixture.ts';
 
-const systemIn = async (name: string) => (await import(`../../corpus/wrong-models/second/systems/${name}.mjs`)).default;
+const systemIn = async (name: string) =>
+  (await import(`../../corpus/wrong-models/timers-and-hidden-state/systems/${name}.mjs`)).default;
 
 test.each([
   [

@@ -6,7 +6,8 @@ import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
 import { withNotices } from '../../notices.ts';
 
-const draftIn = async (name: string) => (await import(`../../corpus/wrong-models/second/drafts/${name}.mjs`)).default;
+const draftIn = async (name: string) =>
+  (await import(`../../corpus/wrong-models/timers-and-hidden-state/drafts/${name}.mjs`)).default;
 const read = (draft: object) => withNotices(async () => draftFrom('draft.ts', draft));
 const SMALL = { children: 1, allow: 'none', closure: false, runs: 200 } as const;
 

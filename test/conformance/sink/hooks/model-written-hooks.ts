@@ -33,7 +33,7 @@ export interface Hooks extends Label {
   readonly failedAtFirst: string | undefined;
 }
 
-const FOLDERS = { blind: 'blind', reported: 'reported', second: 'reported/second', third: 'reported/third' };
+const BATCHES = ['blind', 'reported', 'reported-barriers', 'reported-captures'];
 
 /** Its reserve drops a record and rightly says unknown. The untrue answer is that of the release which trusts the record. */
 const SEEN_AT: Readonly<Record<string, readonly string[]>> = { 'fence-rolled-back': ['release'] };
@@ -42,8 +42,8 @@ const RECONCILED = ['reserved-count-stays', 'release-keeps-funds', 'post-logged-
 
 const read = <T>(folder: string, file: string): T => JSON.parse(readFileSync(join(folder, file), 'utf8'));
 
-const ALL: readonly Hooks[] = Object.entries(FOLDERS).flatMap(([batch, path]) => {
-  const folder = inCorpus(`hooks/${path}`);
+const ALL: readonly Hooks[] = BATCHES.flatMap((batch) => {
+  const folder = inCorpus(`hooks/${batch}`);
   const { runs } = read<{ runs: readonly { name: string; case?: string }[] }>(folder, 'first-run.json');
   return read<readonly Label[]>(folder, 'expected.json').map((label) => ({
     ...label,

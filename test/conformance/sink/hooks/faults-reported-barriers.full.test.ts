@@ -1,3 +1,3 @@
 import { testKnownFaults } from './known-faults.ts';
 
-testKnownFaults('second');
+testKnownFaults('reported-barriers');

@@ -1,10 +1,10 @@
-/** The second batch, which was written after the repairs that the first had led to. */
+/** Wrong drafts and systems that were written against engines which already catch those of `crashes-and-messages`. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { verify } from '../../../index.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
 
-const pathOf = (name: string) => new URL(`../../corpus/wrong-models/second/${name}`, import.meta.url);
+const pathOf = (name: string) => new URL(`../../corpus/wrong-models/timers-and-hidden-state/${name}`, import.meta.url);
 const LABELS: Record<string, { property: string; allow: string }> = JSON.parse(
   readFileSync(pathOf('expected.json'), 'utf8'),
 );

@@ -9,7 +9,7 @@ import { verify } from '../../../index.ts';
 import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
 
-const pathOf = (name: string) => new URL(`../../corpus/wrong-models/${name}`, import.meta.url);
+const pathOf = (name: string) => new URL(`../../corpus/wrong-models/crashes-and-messages/${name}`, import.meta.url);
 const LABELS: Record<string, { property: string; allow: string; verify: object }> = JSON.parse(
   readFileSync(pathOf('expected.json'), 'utf8'),
 );
