@@ -17,7 +17,7 @@ export function explorationPage(): string {
   return `${[
     '# Every schedule: how short a violation can be',
     '',
-    'Written by `npm run pages`; `test/sims/systems/composite/model-checked/mutants.slow.test.ts` explores every row and compares.',
+    'Written by `npm run generate -- pages`; `test/sims/systems/composite/model-checked/mutants.slow.test.ts` explores every row and compares.',
     '',
     `${EXPLORED_MUTANTS.length} mutations of the composite draft, each explored to the end over every schedule of two children (three for M-58, one optional`,
     'more for M-51), with only the faults in the row. The number is the length of the shortest schedule, in registry',

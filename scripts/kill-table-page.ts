@@ -20,7 +20,7 @@ export function killTablePage(
   return `${[
     '# Which case catches which fault',
     '',
-    'Written by `npm run pages:kills`; `test/conformance/sink/mutants.full.test.ts` runs all of it and compares.',
+    'Written by `npm run generate -- kill-table`; `test/conformance/sink/mutants.full.test.ts` runs all of it and compares.',
     '',
     `${kills.size} faulty sinks, one fault each (\`test/conformance/sink/expected.ts\`), against ${all.length} directed cases,\n${paths[0]} of which are paths through the child machine (${states.join(' of ')} states, ${transitions.join(' of ')} transitions). Every one is caught; ${single} of them by`,
     `one case only. Try one: \`finality test ${name} builtin:reference+releasesByTimer\`.`,

@@ -48,7 +48,7 @@ export function mutationsPage(table: RecordedTable): string {
   return `${[
     '# Mutations: one rule changed, and what notices it',
     '',
-    'Written by `finality mutate --simulate --json | npx tsx scripts/record-mutants.ts`; a test compares this page with the record and the registry.',
+    'Written by `npm run generate -- mutations`; a test compares this page with the record and the registry.',
     '',
     `All ${MUTATION_ROWS.length} mutations: M-01 to M-61 are about composites, M-62 to M-79 about a delegated task ([delegation.md](../explanation/delegation.md)),`,
     'M-80 to M-98 about sagas ([sagas.md](../explanation/sagas.md)). Each row names what must notice it (`model/registry/expected-verdicts.ts`, `model/delegation/mutations.ts`, `model/saga/mutations.ts`,',

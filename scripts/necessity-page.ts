@@ -19,7 +19,7 @@ export function necessityPage({ draft, properties, rows, controls, necessity }: 
   return `${[
     '# What each rule and each property is needed for',
     '',
-    'Written by `finality mutate --json | npx tsx scripts/record-necessity.ts`; a test compares this page with the record, and the record with',
+    'Written by `npm run generate -- necessity`; a test compares this page with the record, and the record with',
     'the registry and with rows that are explored again.',
     '',
     `Draft: \`${draft}\`. ${killed} of ${rows.length} single-rule mutations are noticed. \`finality mutate --draft ./my-draft.ts\` prints the same for another draft.`,

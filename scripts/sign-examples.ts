@@ -1,5 +1,5 @@
 /**
- * Writes the example documents, with real digests and real signatures: `npx tsx scripts/sign-examples.ts`. The output
+ * Writes the example documents, with real digests and real signatures: `npm run generate -- signed-examples`. The output
  * is always the same (Ed25519 is deterministic), and a test compares it with the committed files.
  */
 import { createHash, createPrivateKey } from 'node:crypto';

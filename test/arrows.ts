@@ -23,6 +23,9 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   bin: [...SOURCE_FOLDERS, 'index'],
   scripts: [...SOURCE_FOLDERS, 'index'],
   test: [...SOURCE_FOLDERS, 'index', 'scripts', 'examples'],
+  /** Generators and benchmarks run the programs and fixtures of the tests. No test imports them. */
+  'scripts/generate': [...SOURCE_FOLDERS, 'index', 'scripts', 'examples', 'test'],
+  bench: [...SOURCE_FOLDERS, 'index', 'scripts', 'examples', 'test'],
 };
 
 /**

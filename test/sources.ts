@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { SOURCE_FOLDERS } from './arrows.ts';
+import { ARROWS } from './arrows.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
@@ -22,7 +22,7 @@ export function sources(): readonly Source[] {
   const listed = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' });
   return listed
     .split('\n')
-    .filter((path) => path === 'index.ts' || [...SOURCE_FOLDERS, 'test', 'scripts'].includes(room(path)))
+    .filter((path) => Object.hasOwn(ARROWS, room(path)))
     .filter((path) => /\.(ts|mts|mjs|js)$/.test(path) && existsSync(join(ROOT, path)))
     .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }));
 }
@@ -58,7 +58,11 @@ export function code(text: string): string {
   );
 }
 
-export const room = (path: string): string => (path.includes('/') ? (path.split('/')[0] ?? '') : 'index');
+/** The layer of a file: its top folder, except that the generators are a layer of their own. */
+export function room(path: string): string {
+  if (path.startsWith('scripts/generate/')) return 'scripts/generate';
+  return path === 'index.ts' ? 'index' : (path.split('/')[0] ?? '');
+}
 
 /** The search for cycles comes by each file hundreds of times. */
 const TARGETS = new WeakMap<Source, readonly string[]>();

@@ -22,7 +22,7 @@ const DESCRIBES_RESULTS = /^properties\/results\/(?!verdict\.).+\.ts$/;
 const SEEN_BY_REPORTS = /^(properties\/(results\/.+|property|lint\/finding)|model\/.+)\.ts$/;
 
 const NODE_MODULES: readonly { readonly where: RegExp; readonly what: RegExp }[] = [
-  { where: /^(io|kit|harness|effects|conformance|runs|bin|test|scripts)\//, what: /./ },
+  { where: /^(io|kit|harness|effects|conformance|runs|bin|test|scripts|bench)\//, what: /./ },
   { where: /^sims\/(.+\/)?worker[^/]*\.(ts|mjs)$/, what: /./ },
   {
     where: /^(model\/(composite\/digest|json\/signature)|reports\/run\/seal|properties\/vectors\/composite)\.ts$/,
@@ -97,6 +97,9 @@ const RULES: readonly Rule[] = [
       file('effects/a.ts', `import { SINK } from '../conformance/sink/role.ts';`),
       file('bin/a.ts', `import { ACT } from '../test/sims/fixture.ts';`),
       file('index.ts', `export * from './test/sims/fixture.ts';`),
+      file('scripts/a.ts', `import { ACT } from '../test/sims/fixture.ts';`),
+      file('test/a.ts', `import '../scripts/generate/pages.ts';`),
+      file('test/a.ts', `import '../bench/simulator.ts';`),
     ],
     fine: [
       file('reports/a.ts', `import { mainResultSchema } from '../properties/results/result.ts';`),
@@ -129,7 +132,7 @@ const RULES: readonly Rule[] = [
     name: 'a role under test is known by its definition only',
     because: 'a new role is a folder of its own and a line in the list of roles',
     offences: (source) =>
-      /^(test\/|index\.ts$)/.test(source.path)
+      /^(test\/|bench\/|scripts\/generate\/|index\.ts$)/.test(source.path)
         ? []
         : imports(source).flatMap((each) => {
             const to = target(source, each);
@@ -203,7 +206,7 @@ const RULES: readonly Rule[] = [
     offences: (source) =>
       imports(source)
         .filter((each) => /^(@?fast-check|runs\/fast-check\/|vitest)/.test(target(source, each) ?? each.from))
-        .filter(() => !/^(test|scripts\/(checks|stryker)|runs\/fast-check)\//.test(source.path))
+        .filter(() => !/^(test|bench|scripts\/(checks|stryker)|runs\/fast-check)\//.test(source.path))
         .map(({ from }) => `imports ${from}`),
     offenders: [
       file('index.ts', `export * from './runs/fast-check/index.ts';`),
@@ -234,7 +237,7 @@ const RULES: readonly Rule[] = [
     name: 'no clock, no entropy, no locale, no inexact arithmetic',
     because: 'the same draft, scenario and tape give the same bytes on every machine and Node version',
     offences: ({ path, text }) =>
-      /^(runs|bin|test|scripts)\//.test(path) || path === WALL_CLOCK || path === AMBIENT_WATCH
+      /^(runs|bin|test|scripts|bench)\//.test(path) || path === WALL_CLOCK || path === AMBIENT_WATCH
         ? []
         : BANNED.flatMap((call) => code(text).match(call)?.[0] ?? []),
     offenders: [

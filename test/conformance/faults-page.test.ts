@@ -1,4 +1,4 @@
-/** What the tests leave out, and the tables of faulty delegators, agents and orchestrators. `npm run pages:faults` writes the page. */
+/** What the tests leave out, and the tables of faulty delegators, agents and orchestrators. `npm run generate -- faults` writes the page. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import BLIND_HOOKS from '../corpus/hooks/blind/expected.json' with { type: 'json' };

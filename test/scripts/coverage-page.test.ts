@@ -4,7 +4,7 @@ import { coveragePage } from '../../scripts/coverage-page.ts';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-it('docs/generated/coverage.md is what the code says (`npm run pages` writes it)', () => {
+it('docs/generated/coverage.md is what the code says (`npm run generate -- pages` writes it)', () => {
   expect(read('../../docs/generated/coverage.md')).toBe(coveragePage());
 });
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { machinePictures } from '../../scripts/machine-pictures.ts';
 
-test('docs/explanation/drafts.md shows the charts as they are (`npm run pages` draws them)', async () => {
+test('docs/explanation/drafts.md shows the charts as they are (`npm run generate -- pages` draws them)', async () => {
   const pictures = await machinePictures();
   expect(pictures).toHaveLength(5);
   for (const [path, picture] of pictures) {

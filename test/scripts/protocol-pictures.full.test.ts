@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { protocolPictures } from './protocol-pictures.ts';
 
-test('docs/explanation/how-it-works.md shows runs of the model as it is (`npm run pages:protocol` draws them)', async () => {
+test('docs/explanation/how-it-works.md shows runs of the model as it is (`npm run generate -- protocol-pictures` draws them)', async () => {
   const pictures = protocolPictures();
   expect(pictures).toHaveLength(3);
   for (const [path, picture] of pictures) {

@@ -17,7 +17,7 @@ const violated = (trace: string, trust: 'relay' | 'reread') => {
 };
 
 describe('docs/generated/trace-lines.md', () => {
-  it('has a row for every line of the vocabulary, as `npm run pages` writes it', () => {
+  it('has a row for every line of the vocabulary, as `npm run generate -- pages` writes it', () => {
     expect(read('generated/trace-lines.md')).toBe(traceLinesPage());
   });
 });

@@ -1,4 +1,4 @@
-/** Written by `npm run pages:paths` from the child machine of the reference: do not edit. */
+/** Written by `npm run generate -- child-paths` from the child machine of the reference: do not edit. */
 import type { PathEvent } from './path-steps.ts';
 
 /** Of the machine, as far as it can be brought there by what can be done from outside. */

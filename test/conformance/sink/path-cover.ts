@@ -142,7 +142,7 @@ export function childPathsFile(): string {
   const { paths, states, transitions, left } = pathCover();
   const list = (texts: readonly string[]) => texts.map((text) => `  '${text}',`);
   return [
-    '/** Written by `npm run pages:paths` from the child machine of the reference: do not edit. */',
+    '/** Written by `npm run generate -- child-paths` from the child machine of the reference: do not edit. */',
     "import type { PathEvent } from './path-steps.ts';",
     '',
     '/** Of the machine, as far as it can be brought there by what can be done from outside. */',

@@ -1,4 +1,4 @@
-/** fast-check against real adapters. test/bench/fast-check.bench.ts measures how many faulty ones it catches. */
+/** fast-check against real adapters. bench/fast-check.ts measures how many faulty ones it catches. */
 import { hooksSchedules, runSchedule, sinkSchedules } from 'composite-finality/fast-check';
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';

@@ -7,7 +7,7 @@ export function taskFailuresPage(): string {
   return `${[
     '# Failures of delegated agents, seen in the field',
     '',
-    'Written by `npm run pages:faults`; `test/sims/systems/delegation/mutants.full.test.ts` plays every row.',
+    'Written by `npm run generate -- faults`; `test/sims/systems/delegation/mutants.full.test.ts` plays every row.',
     '',
     'Each row is a draft and a task of `examples/a2a/`: `finality sim examples/a2a/transfers.task.json --draft gate-reference+AG-07`. Its correct twin plays the same schedule',
     'and violates nothing; the last column names the event in which they differ. If no property fails, the behaviour is correct, and flagging it would be a false alarm. The verdicts',

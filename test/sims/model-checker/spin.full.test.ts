@@ -1,4 +1,4 @@
-/** Spin is the oracle of the explorer. `npm run spin` runs every row. */
+/** Spin is the oracle of the explorer. `CHECKS=search` runs every row. */
 import { expect, test } from 'vitest';
 import { BOUNDLESS } from '../../../sims/model-checker/explored.ts';
 import { promela } from '../../../sims/model-checker/export/promela.ts';

@@ -1,0 +1,21 @@
+/**
+ * Draws drafts, and prints what became of them: `npm run bench -- random-drafts COUNT [SEED]`. It goes on after a contradiction, and
+ * ends with exit code 1 if there was one.
+ */
+import fc from 'fast-check';
+import { drawnDraft } from '../test/sims/prover/generated/drafts.ts';
+import { opinionsOn } from '../test/sims/prover/generated/engines.ts';
+
+const [count = '500', seed = '1'] = process.argv.slice(2);
+const outcomes = { proved: 0, refuted: 0, neither: 0, refused: 0, contradicted: 0 };
+for (const [index, draft] of fc
+  .sample(drawnDraft, { numRuns: Number(count), seed: Number(seed), unbiased: true })
+  .entries()) {
+  const { outcome, contradictions } = opinionsOn(draft);
+  outcomes[outcome]++;
+  if (contradictions.length === 0) continue;
+  outcomes.contradicted++;
+  process.stdout.write(`draft ${index}: ${contradictions.join('; ')}\n${JSON.stringify(draft)}\n`);
+}
+process.stdout.write(`${JSON.stringify(outcomes)}\n`);
+process.exitCode = outcomes.contradicted === 0 ? 0 : 1;

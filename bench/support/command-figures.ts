@@ -1,0 +1,69 @@
+/** Rows of `npm run bench -- explore`: processor time and memory of whole commands, in alternating runs. */
+import { spawnSync } from 'node:child_process';
+import { resolve } from 'node:path';
+import { folder } from '../../test/bin/folder.ts';
+import { COMMAND } from '../../test/command.ts';
+
+const TELLS_USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`;
+
+export interface Usage {
+  /** Of processor time. */
+  readonly seconds: number;
+  readonly wallSeconds: number;
+  readonly mebibytes: number;
+  readonly out: string;
+}
+
+/** `codes`: the exit codes with which the command has done its work. */
+export function measured(line: string, command: string = COMMAND[0], codes: readonly number[] = [0]): Usage {
+  const { path, remove } = folder();
+  const started = performance.now();
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    ['--import', TELLS_USAGE, command, ...line.split(' ')],
+    {
+      cwd: path,
+      encoding: 'utf8',
+      maxBuffer: 2 ** 28,
+    },
+  );
+  const wallSeconds = (performance.now() - started) / 1e3;
+  remove();
+  if (!codes.includes(status ?? -1)) throw new Error(`${stdout}${stderr}`);
+  const usage: NodeJS.ResourceUsage = JSON.parse(stderr.trimEnd().split('\n').at(-1) ?? '');
+  return {
+    seconds: (usage.userCPUTime + usage.systemCPUTime) / 1e6,
+    wallSeconds,
+    mebibytes: usage.maxRSS / 1024,
+    out: stdout,
+  };
+}
+
+export function proofFigures(runs: number, median: (all: readonly number[]) => number): object {
+  const rounds = Array.from({ length: runs }, () => ({
+    verify: measured('verify'),
+    usual: measured('prove --allow usual'),
+    default: measured('prove'),
+  }));
+  const figures = (which: keyof (typeof rounds)[number]) => ({
+    processorSeconds: median(rounds.map((round) => round[which].seconds)),
+    ratio: median(rounds.map((round) => round[which].seconds / round.verify.seconds)),
+    mebibytes: median(rounds.map((round) => round[which].mebibytes)),
+  });
+  return { row: 'prove', runs, verify: figures('verify'), usual: figures('usual'), default: figures('default') };
+}
+
+/** `release`: a built checkout to compare with. */
+export function ewdFigures(runs: number, median: (all: readonly number[]) => number, release?: string): object {
+  const line = `verify ${resolve('test/sims/generic-engine/models/ewd840.mjs')}`;
+  const rounds = Array.from({ length: runs }, () => ({
+    ours: measured(line).seconds,
+    theirs: release === undefined ? Number.NaN : measured(line, resolve(release, 'dist/bin/finality.js')).seconds,
+  }));
+  return {
+    row: 'ewd840',
+    runs,
+    processorSeconds: median(rounds.map(({ ours }) => ours)),
+    ratio: median(rounds.map(({ ours, theirs }) => ours / theirs)),
+  };
+}

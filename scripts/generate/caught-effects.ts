@@ -1,0 +1,40 @@
+/**
+ * Searches for known faults anew, and writes the schedules that it finds to `caught-by.json`:
+ * `npm run generate -- caught-effects [BATCH [FAULT…]]`. A fault that the search misses keeps its schedule, and the exit code is then 1.
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { scheduleText } from '../../harness/search/faults.ts';
+import {
+  BATCHES,
+  type Batch,
+  faultIn,
+  type KnownFault,
+  namesHarmOf,
+  runnerOf,
+} from '../../test/effects/known-faults/batches.ts';
+import { record } from '../../test/effects/known-faults/caught-by.ts';
+
+async function recordAll(batch: Batch, faults: readonly KnownFault[]): Promise<void> {
+  const scratch = mkdtempSync(join(tmpdir(), 'effects-record-'));
+  const run = runnerOf(batch, scratch);
+  try {
+    for (const fault of faults) {
+      const { schedules, text } = await run(fault.name, 'faulty', { failFast: true, ...fault.search });
+      const found = schedules.find(({ schedule }) => namesHarmOf(fault, schedule.breaks))?.schedule;
+      if (found === undefined) process.exitCode = 1;
+      else record(batch.folder, fault.name, found);
+      process.stdout.write(`${fault.name}: ${found ? scheduleText(found.steps) : `not found\n${text}`}\n`);
+    }
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}
+
+const [batchName, ...names] = process.argv.slice(2);
+for (const each of batchName === undefined ? Object.keys(BATCHES) : [batchName]) {
+  const batch = BATCHES[each];
+  if (batch === undefined) throw new Error(`${each} is no batch. The batches are ${Object.keys(BATCHES).join(', ')}.`);
+  await recordAll(batch, names.length === 0 ? batch.faults : names.map((name) => faultIn(batch, name)));
+}

@@ -1,0 +1,35 @@
+/**
+ * `npm run generate -- caught-programs BATCH [VARIANT…]` plays the suite on model-written programs: every case on a right
+ * one, and on a faulty one until a case fails. The result goes to `caught-by.json`, and to `first-run.json` if that has
+ * none yet. The environment variable `CASES` limits later runs to the ids that match it.
+ */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { CaseResult } from '../../properties/results/result.ts';
+import { BATCHES, brokenIn, casesOn, isBlamed, resultsOf } from '../../test/conformance/model-written-programs.ts';
+
+const [name, ...wanted] = process.argv.slice(2);
+const batch = BATCHES.find((each) => each.name === name);
+if (batch === undefined) throw new Error(`name one of ${BATCHES.map((each) => each.name).join(', ')}`);
+
+for (const each of [...batch.right, ...batch.faulty]) {
+  const { variant } = each;
+  if (wanted.length > 0 && !wanted.includes(variant)) continue;
+  const isFirst = resultsOf(batch, 'first-run.json')[variant] === undefined;
+  const only = batch.role.cases.map(({ id }) => id).filter((id) => isFirst || id.match(process.env.CASES ?? ''));
+  const enough = new AbortController();
+  const blamed: CaseResult[] = [];
+  const judged = (result: CaseResult) => {
+    if (!enough.signal.aborted && isBlamed(result)) blamed.push(result);
+    if ('breaks' in each && result.verdict.verdict === 'failed') enough.abort('the fault is found');
+  };
+  await casesOn(batch, variant, { only, judged, signal: enough.signal });
+  const found = Object.fromEntries(blamed.map((result) => [result.id, brokenIn(result)]));
+  for (const file of isFirst ? (['first-run.json', 'caught-by.json'] as const) : (['caught-by.json'] as const)) {
+    const rows = Object.entries({ ...resultsOf(batch, file), [variant]: found });
+    const lines = rows.map((row) => `  ${row.map((part) => JSON.stringify(part)).join(': ')}`);
+    writeFileSync(join(batch.folder, file), `{\n${lines.join(',\n')}\n}\n`);
+  }
+  const seen = blamed.map(({ id, failed, verdict }) => `${id} ${JSON.stringify(failed[0] ?? verdict)}`);
+  process.stdout.write(`${'breaks' in each ? 'faulty' : 'right'} ${variant}: ${seen.join('; ') || 'passes'}\n`);
+}

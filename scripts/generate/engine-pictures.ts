@@ -1,0 +1,45 @@
+/**
+ * `npm run generate -- engine-pictures` writes the pictures of docs/guides/engines.md: for DBOS and Restate the report of a saga that is killed after
+ * its payment, as one writes it at first and as written right.
+ */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { COMMAND } from '../../test/command.ts';
+import { ENGINES } from '../../test/conformance/saga/engine-servers.ts';
+import { savePicture, startBrowser } from '../../test/html/browser.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), 'finality-picture-'));
+const browser = await startBrowser();
+try {
+  for (const engine of ['dbos', 'restate'] as const) {
+    const { env, stop } = await ENGINES[engine]();
+    try {
+      for (const [form, code, height] of [
+        [' at-first', 1, 1130],
+        ['', 0, 690],
+      ] as const) {
+        const name = `${engine}${form.replace(' ', '-')}`;
+        const page = join(folder, `${name}.html`);
+        const target = `stdio:npx tsx starters/engines/${engine}.ts${form}`;
+        const run = ['test', 'saga', target, '--case', 'killed-after-the-effect-without-keys', '--html', page];
+        const { status, stderr } = spawnSync(process.execPath, [...COMMAND, ...run, '--events', join(folder, name)], {
+          cwd: root,
+          encoding: 'utf8',
+          env: { ...process.env, ...env },
+        });
+        if (status !== code) throw new Error(`the run exits with ${status}, not with ${code}: ${stderr}`);
+        const opened = await browser.open(pathToFileURL(page).href, { width: 1180, height });
+        await savePicture(opened, join(root, 'docs', 'pictures', `${name}.png`));
+      }
+    } finally {
+      await stop();
+    }
+  }
+} finally {
+  await browser.close();
+  rmSync(folder, { recursive: true, force: true });
+}

@@ -1,0 +1,46 @@
+/**
+ * Prints the history of one run, in the form of the files in `histories/`:
+ * `npm run -s generate -- history FILE 'reply-lost at charge.do#1'`. Each further argument is one more fault.
+ */
+import { dirname, resolve } from 'node:path';
+import { check } from '../../effects/check/check.ts';
+import { caseId } from '../../effects/check/rules/index.ts';
+import { driverFor } from '../../effects/drivers/index.ts';
+import type { RunContext } from '../../effects/drivers/run-context.ts';
+import { EffectsPlayer } from '../../effects/search/player.ts';
+import { faultNameSchema } from '../../harness/search/faults.ts';
+import { specFrom } from '../../runs/library/effects.ts';
+import { EFFECTS } from '../../runs/roles.ts';
+
+const [path = '', ...faults] = process.argv.slice(2);
+const schedule = faults.map((text) => {
+  const [fault, at = ''] = text.split(/ at (.*)/s);
+  return { fault: faultNameSchema.parse(fault), at };
+});
+const spec = await specFrom(path, { yesSandbox: true });
+let stored = '';
+
+/** The usual driver, which also keeps the history of its run. */
+function open(context: RunContext) {
+  const driver = driverFor(context);
+  const run = driver.run.bind(driver);
+  driver.run = async () => {
+    const recording = await run();
+    const history = context.history(recording);
+    const violates = [...new Set(check(spec, history).violations.map(({ rule, name }) => caseId(rule, name)))];
+    stored = context.scrubbed(JSON.stringify({ faults, violates, file: spec.written, history }, null, 2));
+    return recording;
+  };
+  return driver;
+}
+
+const player = new EffectsPlayer({
+  spec,
+  here: resolve(dirname(path)),
+  isContained: EFFECTS.whyNotContained() === null,
+  open,
+});
+const root = await player.play([], undefined);
+if (schedule.length > 0) await player.play(schedule, root);
+await player.close();
+process.stdout.write(`${stored}\n`);

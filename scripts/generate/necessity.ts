@@ -1,0 +1,28 @@
+/**
+ * Records the matrix of the reference for `test/sims/authors/matrix.full.test.ts` and writes its page:
+ * `npm run generate -- necessity`.
+ */
+import { writeFileSync } from 'node:fs';
+import { text } from 'node:stream/consumers';
+import { necessityPage, type RecordedMatrix } from '../necessity-page.ts';
+
+const matrix = JSON.parse(await text(process.stdin)) as RecordedMatrix;
+if (matrix.necessity === null || matrix.draft !== 'reference')
+  throw new Error('record the whole matrix of the reference');
+const lines = (rows: readonly unknown[]) => rows.map((row) => `    ${JSON.stringify(row)}`).join(',\n');
+const { draft, properties, rows, controls, necessity } = matrix;
+const golden = [
+  '{',
+  `  "draft": ${JSON.stringify(draft)},`,
+  `  "properties": ${JSON.stringify(properties)},`,
+  `  "rows": [\n${lines(rows)}\n  ],`,
+  `  "controls": [\n${lines(controls)}\n  ],`,
+  `  "necessity": {`,
+  `  "rules": [\n${lines(necessity.rules)}\n  ],`,
+  `  "unremoved": ${JSON.stringify(necessity.unremoved)},`,
+  `  "properties": [\n${lines(necessity.properties)}\n  ]`,
+  '  }',
+  '}',
+];
+writeFileSync(new URL('../../test/golden/necessity.json', import.meta.url), `${golden.join('\n')}\n`);
+writeFileSync(new URL('../../docs/generated/necessity.md', import.meta.url), necessityPage(matrix));

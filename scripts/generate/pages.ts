@@ -1,0 +1,23 @@
+/**
+ * Writes the generated pages in `docs/`, except the mutation table: `npm run generate -- pages`. Tests compare them with the code.
+ */
+import { writeFileSync } from 'node:fs';
+import { commandsPage } from '../commands-page.ts';
+import { coveragePage } from '../coverage-page.ts';
+import { explorationPage } from '../exploration-page.ts';
+import { machinePictures } from '../machine-pictures.ts';
+import { pagesWithTables } from '../page-tables.ts';
+import { publishedSchemas } from '../published-schemas.ts';
+import { switchesPage } from '../switches-page.ts';
+import { traceLinesPage } from '../trace-lines-page.ts';
+
+const docs = (name: string) => new URL(`../../docs/${name}`, import.meta.url);
+for (const [name, schema] of Object.entries(publishedSchemas()))
+  writeFileSync(docs(name), `${JSON.stringify(schema, null, 2)}\n`);
+writeFileSync(docs('generated/commands.md'), await commandsPage());
+writeFileSync(docs('generated/coverage.md'), coveragePage());
+writeFileSync(docs('generated/trace-lines.md'), traceLinesPage());
+writeFileSync(docs('generated/exploration.md'), explorationPage());
+writeFileSync(docs('generated/switches.md'), switchesPage());
+for (const [name, picture] of await machinePictures()) writeFileSync(docs(name), picture);
+for (const [path, text] of await pagesWithTables()) writeFileSync(path, text);

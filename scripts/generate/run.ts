@@ -1,0 +1,35 @@
+/** `npm run generate -- NAME [ARGUMENT…]` writes files that are committed, and that tests compare with the code. */
+import { runNamed } from '../run-named.ts';
+
+/** A generator in this folder. Its first comment says what it writes and which arguments it takes. */
+const script = (name: string): [string, string] => [name, `tsx scripts/generate/${name}.ts`];
+
+/** These pages are the snapshots of a test. */
+const snapshotsOf = (...tests: readonly string[]): string => `vitest run ${tests.join(' ')} --update`;
+
+const GENERATORS = new Map<string, string>([
+  script('pages'),
+  ['findings', 'tsx bin/finality.ts findings > docs/generated/findings.md'],
+  ['mutations', 'tsx bin/finality.ts mutate --simulate --json | tsx scripts/generate/mutations.ts'],
+  ['necessity', 'tsx bin/finality.ts mutate --json | tsx scripts/generate/necessity.ts'],
+  ['faults', snapshotsOf('test/conformance/faults-page.test.ts', 'test/sims/authors/task-failures-page.test.ts')],
+  ['kill-table', `CHECKS=search SEED=1 ${snapshotsOf('test/conformance/sink/mutants.full.test.ts')}`],
+
+  ['protocol-pictures', `CHECKS=full ${snapshotsOf('test/scripts/protocol-pictures.full.test.ts')}`],
+  script('report-picture'),
+  script('engine-pictures'),
+  script('agent-picture'),
+
+  script('child-paths'),
+  ['signed-examples', 'tsx scripts/sign-examples.ts'],
+  script('history'),
+  script('surface'),
+
+  script('trial'),
+  script('caught-programs'),
+  script('caught-sinks'),
+  script('caught-hooks'),
+  script('caught-effects'),
+]);
+
+process.exitCode = runNamed('generate', GENERATORS, process.argv.slice(2));
