@@ -1,4 +1,4 @@
-/** What `finality campaign` loads once it is asked for: see README.md. */
+/** What `finality campaign` loads once it is asked for. The queue itself is in `runs/queue/`. */
 export { collect } from './collect.ts';
 export { enqueue } from './enqueue.ts';
 export { remove, status } from './status.ts';
