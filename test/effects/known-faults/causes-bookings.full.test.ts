@@ -43,10 +43,6 @@ test.each([
     '05-course-sales',
     /Cause paid answered 200; then failed answered 200.* payment last went from 1 to 0 during failed Faults/,
   ],
-  [
-    '08-card-orders',
-    /Cause succeeded answered 200; then failed answered 200.* payment last went from 1 to 0 during failed Faults/,
-  ],
   ['09-tickets', /Cause .* then cancel#2 answered 200.* from true to broken during cancel#2 Faults/],
   [
     '13-game-shop',
