@@ -1,4 +1,4 @@
-/** Public bug reports as model-written programs with their real delays. test/corpus/effects/clock-reports/README.md has the sources. */
+/** Public bug reports as model-written programs with their real delays. test/corpus/effects/README.md has the sources. */
 import { describe, expect, test } from 'vitest';
 import type { EffectsTested } from '../../../runs/library/effects.ts';
 import { searchTest } from '../../search.ts';
