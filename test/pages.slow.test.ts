@@ -13,11 +13,6 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
   ['README.md', 'npm ci', 'installs everything anew; .ci/run does it, with the package in an empty folder'],
   ['CONTRIBUTING.md', 'npm ci', 'installs everything anew; .ci/run does it'],
   [
-    'docs/guides/your-own-protocol.md',
-    '',
-    'test/your-own-protocol.full.test.ts runs it, and compares all that it prints',
-  ],
-  [
     'docs/guides/ci.md',
     '',
     'needs a repository with a sink, and PostgreSQL; test/bin/commands/gate.slow.test.ts and test/runs/queue have them',

@@ -3,7 +3,7 @@
 const ROLES_HELP = `
 Roles, and their pages in the package's folder docs:
   effects      an unmodified script, REST service or MCP server, described in a short file   guides/effects.md
-  party        a program in any language, against a role of your own XState system           guides/parties.md
+  party        a program in any language, against a role of your own XState system           guides/model-to-code.md
   sink         a participant of two-phase commit, behind a JSON-RPC adapter                  guides/vendor.md
   hooks        a sink that is four functions or an existing API behind the sink kit          hooks.md
   saga         a saga orchestrator or workflow engine, behind an adapter                     orchestrator-contract.md
@@ -61,7 +61,7 @@ Examples:
 const PARTY_HELP = `
 The target implements one role of a system that is written with defineSystem. The harness is every other party, the network and
 the clock. It takes the program through each two successive steps of that role, and then through --runs seeded longer paths
-(default: 20). At each event it compares messages, timers, promises and state with the model's. See docs/guides/parties.md, and
+(default: 20). At each event it compares messages, timers, promises and state with the model's. See docs/guides/model-to-code.md, and
 docs/party-contract.md for the wire.
 
 Exit codes: 0 it follows its model; 1 a reaction differs, or is missing; 2 something was not judged; 3 the program could not be

@@ -24,19 +24,19 @@ export const PURPOSE =
 
 /** The table at the top of the help. test/readme.test.ts checks that the table in docs/README.md has these commands and no others. */
 export const WHICH_COMMAND: readonly (readonly [has: string, ...commands: string[]])[] = [
+  ['a participant (four hooks)', 'test sink hooks:TARGET'],
+  ['a changed rule', 'draft init my.ts --extends reference', 'compare reference my.ts'],
+  ['a pull request to guard', 'gate .finality/runs --policy FILE'],
   ['a service, workflow, MCP tool', 'test effects my.effects.json'],
   ['a script, to draft that file', 'learn -- COMMAND > my.effects.json'],
-  ['a saga engine (via adapter)', 'test saga TARGET'],
-  ['a participant (four hooks)', 'test sink hooks:TARGET'],
+  ['a protocol of your own', 'verify system.ts'],
+  ['code for a role of it', 'test party TARGET --system system.ts --as ROLE'],
   ['hooks to put into service', 'sidecar ./hooks …'],
   ['a coordinator (via adapter)', 'test coordinator TARGET'],
   ['a whole system', 'test system my.system.json'],
   ['Redis, PostgreSQL or etcd', 'test log URL --start-cmd COMMAND'],
+  ['a saga engine (via adapter)', 'test saga TARGET'],
   ['an A2A agent', 'test agent URL'],
-  ['a changed rule', 'draft init my.ts --extends reference', 'compare reference my.ts'],
-  ['a protocol of your own', 'verify system.ts'],
-  ['code for a role of it', 'test party TARGET --system system.ts --as ROLE'],
-  ['a pull request to guard', 'gate .finality/runs --policy FILE'],
   ['a trace of an incident', 'check trace.ndjson'],
   ['the journal of a stuck saga', 'saga journal.ndjson'],
 ];
@@ -71,6 +71,11 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     task: TEST,
     description: 'print the JSON Schema of a contract or file format',
     load: async () => (await import('../commands/schema.ts')).schemaCommand(),
+  },
+  main: {
+    task: DRAFT,
+    description: 'check the claims, and catch planted bugs (npm start)',
+    load: async () => (await import('../commands/main.ts')).mainCommand(),
   },
   lint: {
     task: DRAFT,
@@ -136,11 +141,6 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     task: GATE,
     description: 'share one long simulation between several machines',
     load: async () => (await import('../commands/campaign.ts')).campaignCommand(),
-  },
-  main: {
-    task: GATE,
-    description: 'check the claims, and catch planted bugs (npm start)',
-    load: async () => (await import('../commands/main.ts')).mainCommand(),
   },
   replay: {
     task: FAILURE,
