@@ -81,17 +81,8 @@ export function missingFrom({ output, shown }: Pick<Ran, 'output' | 'shown'>): r
 /** A command may answer with 1 (violated) or 2 (inconclusive). Any other failure ends the block. */
 const STRICT = "trap 'code=$?; [ $code -le 2 ] || exit $code' ERR\n";
 
-/** The vendor's guide begins in a project of the reader's own. test/vendor-guide.full.test.ts runs that part with the packed package. */
-export function blocksInProject(page: string): readonly Block[] {
-  const blocks = page === 'docs/guides/vendor.md' ? blocksOf(page) : [];
-  return blocks.slice(
-    0,
-    blocks.findIndex(({ text }) => text.startsWith('cp -R examples/')),
-  );
-}
-
 export const runPage = (page: string, isLeftOut: (commands: string) => boolean = () => false) =>
-  runBlocks(blocksOf(page).slice(blocksInProject(page).length), isLeftOut);
+  runBlocks(blocksOf(page), isLeftOut);
 
 /** A folder that has nothing of this repository, and is left for the caller to look at. */
 interface Project {

@@ -7,12 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { npm } from './installed.ts';
-import { blocksInProject, missingFrom, runBlocks } from './page-commands.ts';
+import { blocksOf, missingFrom, runBlocks } from './page-commands.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const home = mkdtempSync(join(tmpdir(), 'finality-guide-'));
 const project = join(home, 'project');
-const blocks = blocksInProject('docs/guides/vendor.md');
+const blocks = blocksOf('docs/guides/vendor.md');
 const inherited = Object.entries(process.env).filter(([name]) => !/^(VITEST|npm_config_local_prefix)/.test(name));
 const env: NodeJS.ProcessEnv = { ...Object.fromEntries(inherited), NO_COLOR: '1', npm_config_prefer_offline: 'true' };
 
@@ -56,6 +56,9 @@ function action(filter = '') {
   return { ...ended, summary: readFileSync(summary, 'utf8') };
 }
 
+/** A bug for the tests after the page's own commands. */
+const REFUSE_A_REPEATED_POST = `sed -i "/^    post: atomic/a if (holdOf(key)?.state === 'posted') return 'refused';" hooks.ts`;
+
 test('its commands print what it shows', () => {
   const withRegistry = { NODE_EXTRA_CA_CERTS: env.CERTIFICATES_FOR_NPM, ...env };
   const ran = [
@@ -73,6 +76,7 @@ test('its files pass tsc --strict', () => {
 });
 
 test('node:test runs the same hooks', () => {
+  shell(REFUSE_A_REPEATED_POST);
   const text = readFileSync(join(project, 'regression.test.ts'), 'utf8')
     .replace("'vitest'", "'node:test'")
     .replace(/import \{ createHooks.*/, "const createHooks = 'hooks:module:hooks.ts';")
@@ -84,6 +88,11 @@ test('node:test runs the same hooks', () => {
 });
 
 test('the action is green with the known bug in its baseline', () => {
+  const accepted = shell(`rm -rf .finality
+    FINALITY_GATED=true vitest run
+    finality gate .finality/runs --policy finality-policy.json --baseline finality-baseline.json --update-baseline \\
+      --reason "post refuses a repeat" --owner payments --expires 2099-01-31`);
+  expect(accepted.code, accepted.out).toBe(0);
   const { code, out, summary } = action();
   expect(code, out).toBe(0);
   expect(summary).toContain('accepted by the baseline');

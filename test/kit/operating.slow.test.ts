@@ -16,6 +16,9 @@ const installed = (file: string, source: string, names = '') =>
     export const { ${names} } = await import('${own(source)}');`,
   );
 
+/** The page's `test system` needs a system of the reader's own. test/conformance/system runs ours. */
+const blocks = blocksOf('docs/guides/operating.md').filter(({ text }) => !text.startsWith('finality doctor system'));
+
 test('the page leads from keys to a committed, an aborted and a compensated act', async () => {
   const ports = await Promise.all([0, 1, 2, 3].map(() => freePort()));
   const { ran } = runBlocks([
@@ -27,7 +30,7 @@ test('the page leads from keys to a committed, an aborted and a compensated act'
     ),
     installed('dist/bin/log-server.js', 'examples/coordinator/log-server.ts'),
     installed('dist/bin/coordinator.js', 'examples/coordinator/main.ts'),
-    ...blocksOf('docs/guides/operating.md').map((each) => ({
+    ...blocks.map((each) => ({
       ...each,
       text: each.text.replace(/847(\d)/g, (_, last) => String(ports[last])),
     })),

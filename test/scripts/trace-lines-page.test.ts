@@ -4,12 +4,14 @@ import { traceLinesPage } from '../../scripts/trace-lines-page.ts';
 import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
 
 const read = (name: string) => readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8');
-const examples = [...read('guides/traces.md').matchAll(/```json[^\n]*\n(.*?)```/gs)].map(([, text = '']) => text);
+const examples = [...read('guides/incidents.md').matchAll(/```json[^\n]*\n(.*?)```/gs)]
+  .map(([, text = '']) => text)
+  .filter((text) => text.includes('composite-finality/trace'));
 
 const violated = (trace: string, trust: 'relay' | 'reread') => {
   const check = new TraceCheck({ trust });
   check.write(new TextEncoder().encode(trace));
-  const result = check.end('docs/guides/traces.md');
+  const result = check.end('docs/guides/incidents.md');
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   return result.value.composites.flatMap(({ properties }) =>
     properties.filter((each) => each.required && each.verdict === 'violated').map((each) => each.property),
@@ -22,7 +24,7 @@ describe('docs/generated/trace-lines.md', () => {
   });
 });
 
-describe('docs/guides/traces.md', () => {
+describe('docs/guides/incidents.md', () => {
   it('says what falls in its examples, and that the correct run passes', () => {
     const [transaction = '', saga = '', task = ''] = examples;
     expect(examples).toHaveLength(3);
