@@ -18,28 +18,89 @@ const ttlMs = z.int().min(1).max(3_155_760_000_000);
 const object = z.looseObject;
 
 export const capabilitiesSchema = object({
-  prepare: z.boolean(),
-  virtualClock: z.boolean().optional(),
-  world: z.boolean().optional(),
-  callTimeoutMs: z.int().min(1).max(600_000).optional(),
-  /** How often a child in HOLD asks the log again; at most the smallest TTL. */
-  retryMs: z.int().min(1).optional(),
-  decisionTrust: z.enum(['reread', 'certificate', 'relay']).optional(),
-  faults: z.array(z.string().max(64)).max(64).optional(),
-  revocation: z.boolean().optional(),
-  concurrency: z.boolean().or(z.int().min(1)).optional(),
+  prepare: z
+    .boolean()
+    .describe('Whether you can reserve. With `false`, you are a sink that cannot reserve (no_prepare).'),
+  virtualClock: z
+    .boolean()
+    .optional()
+    .describe(
+      "You follow the harness's clock. Otherwise `now` is the machine's time, the TTL of a promise is one second, and a check that fails for lack of time is repeated with four times as much.",
+    ),
+  world: z
+    .boolean()
+    .optional()
+    .describe(
+      'Your reservations and effects go through `world.*`. Otherwise give a probe, or respond to `sink.effects` and `sink.reservations`.',
+    ),
+  callTimeoutMs: z
+    .int()
+    .min(1)
+    .max(600_000)
+    .optional()
+    .describe('How long a call of yours may take, in real ms. The harness waits ten times as long for a response.'),
+  retryMs: z
+    .int()
+    .min(1)
+    .optional()
+    .describe(
+      'How often you ask the log again in HOLD, at most your smallest TTL. Without it, ask at least once per TTL, or once a minute if you have a clock of your own.',
+    ),
+  decisionTrust: z
+    .enum(['reread', 'certificate', 'relay'])
+    .optional()
+    .describe(
+      "What you accept as proof of a decision: `reread` (only your own read of the log), `certificate` (also evidence that the log signed) or `relay` (also the coordinator's message).",
+    ),
+  faults: z
+    .array(z.string().max(64))
+    .max(64)
+    .optional()
+    .describe('With `["consumeStore"]`, you respond to `fault.set`.'),
+  revocation: z.boolean().optional().describe('You respond to `sink.revoke`.'),
+  concurrency: z
+    .boolean()
+    .or(z.int().min(1))
+    .optional()
+    .describe(
+      'How many calls you serve at once. By default, 40 may be kept waiting. With `false` or 1, no calls overlap.',
+    ),
   ttl: object({ minMs: ttlMs, maxMs: ttlMs })
     .refine(({ minMs, maxMs }) => minMs <= maxMs, 'minMs is more than maxMs')
-    .optional(),
-  reservesAt: z.enum(['sink', 'provider']).optional(),
-  /** The provider ends a reservation by itself after so long (AMB-25). */
-  providerExpiryMs: z.int().min(1).optional(),
-  /** What it verifies handles with, best first; HS256 where it does not say. */
-  signatures: z.array(z.string().max(32)).min(1).max(8).optional(),
-  /** The provider may tell it of outcomes: by `world.event`, or as a POST to this URL. */
-  webhooks: z.boolean().or(z.url().max(2048)).optional(),
+    .optional()
+    .describe('It has `minMs` and `maxMs`, between which every `ttlMs` will lie.'),
+  reservesAt: z
+    .enum(['sink', 'provider'])
+    .optional()
+    .describe('`provider`, or `sink` if you keep reservations in your own ledger, and use `world` only for effects.'),
+  /** The draft leaves this open (AMB-25). */
+  providerExpiryMs: z
+    .int()
+    .min(1)
+    .optional()
+    .describe(
+      'The provider ends a reservation by itself after so long, and refuses its post from then on. If the log holds COMMIT then, report CANNOT_POST and raise an alert (CEF-THM-A4), at once or after the refusal.',
+    ),
+  signatures: z
+    .array(z.string().max(32))
+    .min(1)
+    .max(8)
+    .optional()
+    .describe(
+      'A list of `Ed25519` and `HS256`, of which the harness signs with your first. The default, HS256 (HMAC-SHA256) with the bytes of `jwk.k`, is for tests.',
+    ),
+  webhooks: z
+    .boolean()
+    .or(z.url().max(2048))
+    .optional()
+    .describe('With `true`, you respond to `world.event`. If it is a URL, events are POSTed there.'),
   /** Any value is read, because these names were free before version 0.3. */
-  compensation: z.unknown().optional().describe('true: it answers sink.compensate. From version 0.3 on'),
+  compensation: z
+    .unknown()
+    .optional()
+    .describe(
+      'With `true`, you respond to `sink.compensate`, from version 0.3 on. Otherwise the report says that CEF-CMP-04 was not seen.',
+    ),
 });
 export type Capabilities = z.infer<typeof capabilitiesSchema>;
 export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);

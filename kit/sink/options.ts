@@ -53,25 +53,30 @@ export interface Alert {
 export interface SinkOptions {
   /** The name that handles are issued for. */
   readonly sinkId: string;
+  /** Your hooks, under the names of a module's hooks. `lookUp` and the fields of `HookCall` work too. */
   readonly hooks: Hooks;
+  /** What `openJournal` returns, or a `JournalStore` of your own. */
   readonly journal: JournalStore;
-  /** One of `composite-finality/log`, or its URL; or the `http(s)://` URL of a log that answers `log.read`. */
+  /**
+   * A log of `composite-finality/log`, or its URL, or the `http(s)://` URL of a log server. An object of your own must name
+   * itself, by `identity` or by a `registerId` in its responses.
+   */
   readonly log: Pick<DecisionLog, 'read' | 'write' | 'identity'> | string;
   /** The keys that handles are verified with, as JWKs. */
   readonly keys: readonly VerificationKey[];
-  /** If it throws, it is called again later. */
+  /** It is called with each alert. If it throws, it is called again later. */
   readonly alert: (alert: Alert) => void | Promise<void>;
-  /** Told of what the sink copes with by itself, such as a hook that throws. */
+  /** It is told of failures that the sink copes with by itself, such as a hook that throws. */
   readonly warn?: (what: string, error: unknown, about: { compositeId?: string; childId?: string }) => void;
-  /** The machine's, unless given. */
+  /** Another clock than the machine's. */
   readonly clock?: SinkClock;
-  /** Between two attempts at the log or the provider: 1,000. */
+  /** The pause between two attempts at the log or the provider. The default is 1,000. */
   readonly retryMs?: number;
-  /** After so long a hook or the log has not answered: 10,000. */
+  /** After this silence, a hook counts as unknown, and the log as unreachable. The default is 10,000. */
   readonly timeoutMs?: number;
-  /** How much longer than its promise a reservation must last, for HOLD and for the post: an hour. */
+  /** How much longer than its promise a reservation must last, for HOLD and for the post. The default is an hour. */
   readonly graceMs?: number;
-  /** After so long, a post or a release that is not confirmed raises an alert: a minute. */
+  /** After so long, a post or a release that is not confirmed raises an alert. The default is a minute. */
   readonly alertAfterMs?: number;
 }
 

@@ -10,8 +10,18 @@ const nothing = object({});
 const delegation = z.string().min(1).max(128).describe('Chosen by the harness');
 
 export const capabilitiesSchema = object({
-  virtualClock: z.boolean().optional().describe('It answers clock.advance, and has no other clock.'),
-  earlierA2a: z.boolean().optional().describe('It also works with agents that speak only A2A 0.3.'),
+  virtualClock: z
+    .boolean()
+    .optional()
+    .describe(
+      "You follow the harness's clock. While the harness waits for you, it moves that clock by an hour at a time, up to 40 times. Without this capability, the cases that need days are skipped, a run takes minutes, and you must retry a call to an agent within a second.",
+    ),
+  earlierA2a: z
+    .boolean()
+    .optional()
+    .describe(
+      'You speak A2A 1.0, and can also work with agents that speak only 0.3. The cases and schedules then include such agents. Every other agent of the harness accepts both versions.',
+    ),
 });
 export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);
 

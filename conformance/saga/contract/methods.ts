@@ -17,10 +17,20 @@ export const capabilitiesSchema = object({
     .array(z.string().max(128))
     .max(64)
     .optional()
-    .describe("It runs only these. The suite's are order-payment-shipment, finality/trip and finality/notice."),
-  virtualClock: z.boolean().optional().describe('It takes its time from now of initialize, and from clock.advance.'),
-  journal: z.boolean().optional().describe('It answers saga.journal.'),
-  decisions: z.boolean().optional().describe('It answers saga.decide.'),
+    .describe(
+      "If your workflows are code, list the ones that you run. The suite's are `order-payment-shipment`, `finality/trip` and `finality/notice`. Most cases run the first, in which each step builds on the earlier ones and has an inverse. You must still read the services, times and policies from the document.",
+    ),
+  virtualClock: z
+    .boolean()
+    .optional()
+    .describe(
+      'You take all time from the harness. Runs are faster, and show pauses and deadlines of days and months. Without this capability, no pause, outage or deadline of more than some seconds is tested.',
+    ),
+  journal: z
+    .boolean()
+    .optional()
+    .describe('You respond to `saga.journal`. Without it, the cases about journals do not apply.'),
+  decisions: z.boolean().optional().describe('You respond to `saga.decide`.'),
 });
 export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);
 
