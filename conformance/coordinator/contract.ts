@@ -13,9 +13,19 @@ const child = { ...about, sinkId: text, childId: text, handle };
 const decided = object({ decision: text, reasonCode: text.optional(), receipt: nothing.optional() });
 
 export const capabilitiesSchema = object({
-  mitigation: z.boolean().optional(),
-  compensation: z.boolean().optional(),
-  callTimeoutMs: z.int().min(1).max(600_000).optional(),
+  mitigation: z
+    .boolean()
+    .optional()
+    .describe('You run composites of the profile `ef-composite-mitigation`. Without it, you are given none.'),
+  compensation: z.boolean().optional().describe('You compensate after a split. Without it, you make no call for that.'),
+  callTimeoutMs: z
+    .int()
+    .min(1)
+    .max(600_000)
+    .optional()
+    .describe(
+      'How long a call of yours may take, in real ms. The harness waits at least ten times as long for a response.',
+    ),
 });
 export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);
 

@@ -130,7 +130,7 @@ export class PowerCoverage {
       kept: [],
       violated: [],
       schedule: [],
-      hint: 'see "When a run is inconclusive" in docs/guides/power-loss.md',
+      hint: 'see "When a run is inconclusive" in docs/reference/power-loss.md',
     };
   }
 

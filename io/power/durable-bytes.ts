@@ -3,6 +3,7 @@
  *
  * A cut leaves only what a usual file system can leave: each block that was overwritten is old or new, and of what was
  * appended a prefix remains. It never invents bytes, and never damages those that were synced and not written again.
+ * A file that was first made longer, as by `fallocate`, may have zeros in place of lost bytes.
  */
 import type { Range } from './calls.ts';
 import { copyDiffering, resized } from './sparse.ts';

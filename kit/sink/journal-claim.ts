@@ -1,7 +1,8 @@
 /**
  * A sink has one journal. Two replicas with a journal each would both promise a repeated prepare, and both pay. So the
  * first journal claims its sink's id in the log (`claim-protocol.ts`), and any other promises nothing. A journal remembers each
- * log in which it has claimed, since a sink may be given a wrong log for a while.
+ * log in which it has claimed, since a sink may be given a wrong log for a while. If a log refuses the registers of the claim, the
+ * sink raises JOURNAL_UNCLAIMED, goes on, and asks again at growing intervals.
  */
 import type { Register } from '../contract/decision-log.ts';
 import type { Reminders } from './alerts.ts';

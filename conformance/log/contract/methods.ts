@@ -12,15 +12,32 @@ const register = { compositeId: nameSchema, compositeDigest: idSchema };
 const decision = z.enum(['COMMIT', 'ABORT']);
 
 export const logCapabilitiesSchema = object({
-  callTimeoutMs: z.int().min(1).max(600_000).optional(),
-  /** Its data is in `dataDir`, so killing the process shows what a crash of the log leaves. */
-  keepsInFolder: z.boolean().optional(),
-  /** It refuses COMMIT from a child. */
-  checksWriters: z.boolean().optional(),
-  /** It can retire a decision that no child waits for any more. */
-  retires: z.boolean().optional(),
-  /** It forgets a decision after so long. */
-  keepsMs: z.int().min(1).optional(),
+  callTimeoutMs: z
+    .int()
+    .min(1)
+    .max(600_000)
+    .optional()
+    .describe('How long a call may take, in ms. The harness waits at least ten times as long for a response.'),
+  keepsInFolder: z
+    .boolean()
+    .optional()
+    .describe(
+      'All data is in `FINALITY_DATA_DIR`, so killing the process shows whether it is durable. Without this capability, give `--start-cmd` for the store.',
+    ),
+  checksWriters: z.boolean().optional().describe('The log refuses COMMIT from a child.'),
+  retires: z
+    .boolean()
+    .optional()
+    .describe(
+      'The log has `log.retire`. It must never delete an old decision, but it may retire one that no child waits for any more.',
+    ),
+  keepsMs: z
+    .int()
+    .min(1)
+    .optional()
+    .describe(
+      'The log forgets a decision after so many ms. This admits a defect, so such a log fails the test (CONTRACT-RETENTION).',
+    ),
 });
 
 /** What the harness asks a decision log. */
