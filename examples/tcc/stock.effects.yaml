@@ -1,8 +1,9 @@
 format: composite-finality/effects
-version: 2
-serve: { run: node stock.mjs, port: "env:PORT" }
+version: 3
 passEnv: [BUG]
-database: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f schema.sql {database.url}" }
+services:
+  warehouse: { run: node stock.mjs, port: "env:PORT" }
+  db: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f schema.sql {db.url}" }
 effects:
   stock:
     prepare: { call: POST /try, body: { xid: "{order}", amount: 60 } }

@@ -1,12 +1,13 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [STYLE]
-serve: { run: node transfer.mjs, port: "env:PORT" }
-env: { PARTNER_URL: "mysql://{database.user}:{database.password}@{database.host}:{database.port}/partner" }
-database:
-  kind: mysql
-  env: BANK_URL
-  setup: mariadb -h{database.host} -P{database.port} -u{database.user} --password={database.password} {database.name} < setup.sql
+env: { PARTNER_URL: "mysql://{db.user}:{db.password}@{db.host}:{db.port}/partner" }
+services:
+  coordinator: { run: node transfer.mjs, port: "env:PORT" }
+  db:
+    kind: mysql
+    env: BANK_URL
+    setup: mariadb -h{db.host} -P{db.port} -u{db.user} --password={db.password} {db.name} < setup.sql
 actions:
   transfer: { call: "POST /transfers/{order}" }
 books:
