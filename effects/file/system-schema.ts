@@ -1,6 +1,6 @@
 /**
  * Version 3 of the effects file, which describes a *system*: a set of named services. It has the fields of version 2, except for
- * those that name a program or a store. docs/guides/services.md explains it.
+ * those that name a program or a store. docs/guides/applications.md and services.md explain it.
  */
 import * as z from 'zod';
 import { isObject } from '../../io/values.ts';
@@ -30,7 +30,7 @@ const ownService = z.strictObject({
   ...server,
   run: command.optional().describe('The command that starts the service.'),
   port: server.port.describe(
-    'The port at which it listens, or `env:NAME` for the variable in which it gets one. It is not needed if the command has `{port}`. A service without a port is a worker.',
+    'The port at which it listens, or `env:NAME` for the variable in which it gets one. It is not needed if the command has `{port}`. A service without a port is a worker, or a script if it is your first one and the file has no requests to send.',
   ),
   cwd: text.optional().describe("The folder in which it runs. The default is the file's `cwd`."),
   env: server.env.describe('Its environment variables, beside those of the whole file.'),
@@ -66,7 +66,14 @@ const installedService = database.extend({
 
 const at = name.optional().describe('The service that gets this request. The default is the first one with a port.');
 
-const mock = service.omit({ run: true }).extend({ webhook: webhook.extend({ at }).optional() });
+const mock = service.omit({ run: true }).extend({
+  webhook: webhook.extend({ at }).optional().describe('How the provider tells your server of each change.'),
+});
+
+const list = z
+  .union([call, listObject.extend({ at })])
+  .optional()
+  .describe(effect.shape.list.description ?? '');
 
 const term = z.strictObject({
   ...request,
@@ -97,7 +104,7 @@ const systemFileSchema = effectsFileSchema
       .record(name, z.union([ownService, installedService, mock]))
       .describe('Your own services (`run`), the servers that the harness starts (`kind`), and mocks, by their names.'),
     effects: z
-      .record(name, effect.extend({ list: z.union([call, listObject.extend({ at })]).optional() }))
+      .record(name, effect.extend({ list }))
       .default({})
       .describe('The effects that the harness counts, by their names.'),
     given: z

@@ -134,7 +134,7 @@ function checkSubject(spec: Spec, problem: Problem): void {
   const example = 'Add the request that begins a transaction, as in: actions: { buy: { call: "POST /orders" } }';
   problem(lacksAction, ['actions'], 'The file has no action.', example);
   const lacksEffect = !spec.isSystem && !hasCheck(spec);
-  problem(lacksEffect, ['effects'], 'There is no effect to count.', 'Name one; see docs/guides/effects.md.');
+  problem(lacksEffect, ['effects'], 'There is no effect to count.', 'Name one; see docs/guides/applications.md.');
   problem(
     spec.clock !== undefined && spec.version === 1,
     ['clock'],

@@ -1,5 +1,22 @@
 /* One clock for unmodified programs, by LD_PRELOAD. It shows the machine's time plus an offset, which the harness writes into the
- * file $FINALITY_CLOCK. ../shared-clock.ts is the other side of that file. All times here are in nanoseconds. */
+ * file $FINALITY_CLOCK. ../shared-clock.ts is the other side of that file. All times here are in nanoseconds.
+ *
+ * The library replaces these functions. Any other wait with a timeout sends the search to real time.
+ * - reading the time: `clock_gettime`, `gettimeofday`, `time`, `timespec_get`, `ftime`, `times`, `sysinfo`, `adjtimex`,
+ *   `clock_adjtime`, `ntp_adjtime`, `ntp_gettimex`.
+ * - the times of files, except that of the last read: `stat`, `lstat`, `fstat`, `fstatat`, `statx`, also in their
+ *   64-bit forms and those of glibc before 2.33.
+ * - sleeping: `sleep`, `usleep`, `nanosleep`, `clock_nanosleep`, `thrd_sleep`, `sigtimedwait`.
+ * - descriptors: `poll`, `ppoll`, `select`, `pselect`, `epoll_wait`, `epoll_pwait`, `epoll_pwait2`.
+ * - locks and threads: `sem_timedwait`, `sem_clockwait`, `semtimedop`, `pthread_mutex_timedlock`,
+ *   `pthread_mutex_clocklock`, `pthread_rwlock_timedrdlock`, `pthread_rwlock_timedwrlock`,
+ *   `pthread_rwlock_clockrdlock`, `pthread_rwlock_clockwrlock`, `pthread_cond_timedwait`, `pthread_cond_clockwait`,
+ *   `pthread_timedjoin_np`, `pthread_clockjoin_np`, `cnd_timedwait`, `mtx_timedlock`, and a futex through `syscall`.
+ * - message queues: `mq_timedsend`, `mq_timedreceive`.
+ * - a socket with a timeout: `read`, `readv`, `recv`, `recvfrom`, `recvmsg`, `accept`, `accept4`, `write`, `writev`,
+ *   `send`, `sendto`, `sendmsg`, also when fortified.
+ * - timers: `alarm`, `ualarm`, `setitimer`, `timer_settime`, `timerfd_settime`.
+ */
 #pragma once
 #undef _FORTIFY_SOURCE
 #define _GNU_SOURCE
