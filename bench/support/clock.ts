@@ -6,7 +6,7 @@ import { specOf } from '../../effects/reader/defaults.ts';
 import { EffectsPlayer } from '../../effects/search/player.ts';
 import { testEffects } from '../../runs/library/effects.ts';
 import type { EffectsFile } from '../../runs/roles.ts';
-import { BASE, EXPIRY, fileAt, twin } from '../../test/effects/clock/files.ts';
+import { BASE, EXPIRY, EXPIRY_SHOP, twin } from '../../test/effects/clock/files.ts';
 import { rounded } from './applications.ts';
 
 const PLAYS = 7;
@@ -41,7 +41,7 @@ const compared = (without: number, withClock: number) => ({
 
 /** A horizon of two days beside the default one. */
 export async function twoDays() {
-  const shop = twin(fileAt(join(EXPIRY, 'shop.effects.yaml')), true);
+  const shop = twin(EXPIRY_SHOP, true);
   const measured = async (file: EffectsFile) =>
     compared(await scheduleSeconds({ ...file, clock: undefined }), await scheduleSeconds({ ...file, clock: '2d' }));
   return {

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { EffectsFile } from '../../runs/roles.ts';
-import { EXPIRY, fileAt, twin } from '../../test/effects/clock/files.ts';
+import { EXPIRY_SHOP, twin } from '../../test/effects/clock/files.ts';
 import { wallet } from '../../test/effects/small-programs.ts';
 import { shopOnQueue, shopOnRedis } from '../../test/effects/workers/files.ts';
 import { rounded } from './applications.ts';
@@ -13,7 +13,7 @@ import { BACKING_OFF } from './clock.ts';
 
 const RELEASE = '54ba82cd';
 
-const SHOP = twin(fileAt(join(EXPIRY, 'shop.effects.yaml')), true);
+const SHOP = twin(EXPIRY_SHOP, true);
 const WALLET = wallet('mark-in-transaction');
 const CHARGE = `curl -s -o /dev/null -w '%{http_code}' -H "Idempotency-Key: {order}" -d order={order} $BANK_URL/charges`;
 const CAREFUL = `for try in 1 2 3; do case $(${CHARGE}) in 200) exit 0;; 402) exit 1;; esac; sleep 10; done; exit 2`;

@@ -5,7 +5,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import type { EffectsOptions } from '../../runs/library/effects.ts';
 import type { EffectsFile } from '../../runs/roles.ts';
-import { blocksOf } from '../page-commands.ts';
 import { Postgres, serverFolder } from '../runs/queue/postgres.ts';
 import { sizeOf } from '../search.ts';
 import { EXAMPLES, installExamples } from './examples.ts';
@@ -77,10 +76,7 @@ it('server-filesystem loses one of two edits that it has acknowledged', async ()
 
 it('a service behind express-idempotency charges twice', async () => {
   const { result, text } = await example('pay', {}, only('overlap', 'repeat', 'restart', 'reply-lost'));
-  const shown = blocksOf('docs/guides/effects.md').find(({ info }) => info === 'text')?.text ?? '';
-  expect(shown).toContain('FAIL');
-  expect(text).toContain(shown.slice(shown.indexOf('FAIL')));
-  expect(failedIn(result)).toEqual(['SAGA-DOUBLE.charge']);
+  expect(failedIn(result), text).toEqual(['SAGA-DOUBLE.charge']);
   expect(findingOf(result, 'SAGA-DOUBLE.charge')).toMatchObject({
     faults: 'restart at pay.do/do#1',
     others: [{ faults: 'reply-lost at pay.do/charge.do#1' }],

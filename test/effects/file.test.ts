@@ -1,4 +1,4 @@
-/** Effects files: those of the page and the examples are valid, and a bad one names its line and a remedy. */
+/** Effects files: those of the examples are valid, and a bad one names its line and a remedy. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -12,13 +12,24 @@ const problemsIn = (text: string) => {
   return read.ok ? [] : read.problems;
 };
 
-const page = readFileSync(new URL('../../docs/guides/effects.md', import.meta.url), 'utf8');
-const shown = [...page.matchAll(/```json\n([^`]*)```/g)].map(([, text = '']) => text);
+const CHECKOUT = `{ "format": "composite-finality/effects", "version": 2,
+  "run": "node checkout.js --order {order}",
+  "outcome": { "done": [0], "failed": [1], "unknown": [75] },
+  "services": {
+    "stripe": { "host": "stripe.test", "key": "header:Idempotency-Key" },
+    "seats": { "env": "SEATS_URL" } },
+  "effects": {
+    "pay": { "at": "stripe", "same": "metadata.order",
+      "prepare": "POST /v1/payment_intents", "read": "GET /v1/payment_intents/:id",
+      "commit": "POST /v1/payment_intents/:id/capture", "abort": "POST /v1/payment_intents/:id/cancel" },
+    "seat": { "at": "seats", "same": "order", "do": "POST /seats",
+      "undo": "POST /seats/:id/cancel", "answer": { "id": "{id}" } } },
+  "allOrNone": ["pay", "seat"] }`;
 
-it('the files of the page and of the examples are valid', () => {
+it('the files of the examples are valid', () => {
   const examples = readdirSync(EXAMPLES).filter((name) => name.endsWith('.effects.json'));
-  expect([shown.length, examples.length]).toEqual([5, 10]);
-  for (const text of [...shown, ...examples.map((name) => readFileSync(join(EXAMPLES, name), 'utf8'))])
+  expect(examples).toHaveLength(10);
+  for (const text of [CHECKOUT, ...examples.map((name) => readFileSync(join(EXAMPLES, name), 'utf8'))])
     expect(problemsIn(text)).toEqual([]);
 });
 
@@ -58,7 +69,7 @@ it.each([
   ],
   ['["pay", "seat"]', '["pay", "hotel"]', 'line 13: There is no effect "hotel".', 'pay, seat'],
 ])('%s as %s is refused', (right, wrong, reason, remedy) => {
-  const text = (shown[0] ?? '').replace(right, wrong).replace(/(\/\/ none)(.*)/, '$2 $1');
+  const text = CHECKOUT.replace(right, wrong).replace(/(\/\/ none)(.*)/, '$2 $1');
   expect(problemsIn(text)).toMatchObject([
     { reason: expect.stringContaining(reason), remedy: expect.stringContaining(remedy) },
   ]);

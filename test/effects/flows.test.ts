@@ -15,12 +15,18 @@ const problemsIn = (text: string) => {
 
 const GOLDEN = textOf('test/golden/effects-version-2.yaml');
 
-it('the golden file and the files of the page are valid', () => {
-  const shown = [...textOf('docs/guides/applications.md').matchAll(/```yaml\n(format:[^`]*)```/g)].map(
-    ([, text = '']) => text,
-  );
+it('the golden file is valid', () => {
+  expect(problemsIn(GOLDEN)).toEqual([]);
+});
+
+it.each(['applications', 'services', 'xa-and-tcc'])('the files of the guide %s are valid, and of version 3', (page) => {
+  const blocks = textOf(`docs/guides/${page}.md`).matchAll(/```yaml\n(format:[^`]*)```/g);
+  const shown = [...blocks].map(([, text = '']) => text);
   expect(shown.length).toBeGreaterThan(0);
-  for (const text of [GOLDEN, ...shown]) expect(problemsIn(text)).toEqual([]);
+  for (const text of shown) {
+    expect(text).toContain('\nversion: 3\n');
+    expect(problemsIn(text)).toEqual([]);
+  }
 });
 
 it.each([

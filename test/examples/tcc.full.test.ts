@@ -8,6 +8,7 @@ import { flat } from '../effects/tested.ts';
 import { sizeOf } from '../search.ts';
 
 const FILE = fileURLToPath(new URL('../../examples/tcc/stock.effects.yaml', import.meta.url));
+const HOOKS = fileURLToPath(new URL('../../examples/tcc/hooks.effects.yaml', import.meta.url));
 const SINGLE_FAULTS = { depth: 1, yesSandbox: true, failFast: true };
 
 afterEach(() => void vi.unstubAllEnvs());
@@ -21,7 +22,7 @@ describe('test effects', () => {
 
   test.each([
     ['no-mark', 'overtaken', 'overtaken at stock.commit/prepare'],
-    ['two-commits', 'kill-after', 'kill-after at stock.commit/sql(commit and chain)'],
+    ['two-commits', 'kill-after', 'kill-after at stock.commit/warehouse>db sql(commit and chain)'],
   ])('fails %s at %s', async (bug, fault, schedule) => {
     vi.stubEnv('BUG', bug);
     const { exitCode, text } = await testEffects(FILE, { ...SINGLE_FAULTS, only: [fault] });
@@ -31,13 +32,13 @@ describe('test effects', () => {
 
 describe('test sink', () => {
   test('passes the right service without a warning', async () => {
-    const { exitCode, result, text } = await runConformance('sink', `hooks:${FILE}`);
+    const { exitCode, result, text } = await runConformance('sink', `hooks:${HOOKS}`);
     expect([exitCode, result.oddities], text).toEqual([0, []]);
   });
 
   test('passes no-mark with a warning', async () => {
     vi.stubEnv('BUG', 'no-mark');
-    const { exitCode, text } = await runConformance('sink', `hooks:${FILE}`, {
+    const { exitCode, text } = await runConformance('sink', `hooks:${HOOKS}`, {
       cases: ['hooks-release-meets-reserve'],
     });
     expect([exitCode, flat(text)]).toEqual([0, expect.stringContaining('holds only behind the kit')]);
@@ -45,7 +46,7 @@ describe('test sink', () => {
 
   test('fails two-commits', async () => {
     vi.stubEnv('BUG', 'two-commits');
-    const { result, text } = await runConformance('sink', `hooks:${FILE}`, { cases: ['hooks-restart-between-tries'] });
+    const { result, text } = await runConformance('sink', `hooks:${HOOKS}`, { cases: ['hooks-restart-between-tries'] });
     expect(blamedIn(result), text).toEqual(['post hooks/half-done']);
   });
 });

@@ -4,7 +4,7 @@ import { MINUTE } from '../../../effects/file/lengths.ts';
 import { specOf } from '../../../effects/reader/defaults.ts';
 import { EffectsPlayer } from '../../../effects/search/player.ts';
 import { CAN_CONTAIN } from '../tested.ts';
-import { EXPIRY, fileAt, twin } from './files.ts';
+import { EXPIRY, EXPIRY_SHOP, twin } from './files.ts';
 
 const SLOW = { at: 'checkout/payment.prepare and a slow customer#1', fault: 'time-passes', ms: 16 * MINUTE } as const;
 
@@ -12,7 +12,7 @@ it.each([
   ['leaves the payment open', false, ['EFFECT-BOOKS.payment']],
   ['cancels the payment first', true, []],
 ])('a customer pays after 16 minutes at a shop that %s', async (_, isFixed, broken) => {
-  const spec = specOf(twin({ ...fileAt(`${EXPIRY}/shop.effects.yaml`), clock: '20m' }, isFixed));
+  const spec = specOf(twin({ ...EXPIRY_SHOP, clock: '20m' }, isFixed));
   const player = new EffectsPlayer({ spec, here: EXPIRY, isContained: CAN_CONTAIN });
   onTestFinished(() => player.close());
   const root = await player.play([], undefined);

@@ -11,7 +11,7 @@ import { scopeOf } from '../../../effects/search/scope.ts';
 import { formOfFile } from '../../../runs/fingerprints/test-form.ts';
 import { seedOr } from '../../search.ts';
 import { only, script } from '../tested.ts';
-import { EXPIRY, fileAt } from './files.ts';
+import { EXPIRY_SHOP } from './files.ts';
 
 const FILE = script('', { version: 2, clock: '2d' });
 
@@ -30,8 +30,7 @@ describe('a file with a clock', () => {
   });
 
   it('names the limits of its time ', () => {
-    const shop = fileAt(`${EXPIRY}/shop.effects.yaml`);
-    const shown = (changes: object) => scopeOf(specOf({ ...shop, ...changes }), true).limitations.join();
+    const shown = (changes: object) => scopeOf(specOf({ ...EXPIRY_SHOP, ...changes }), true).limitations.join();
     expect(shown(only('time-passes', 'rival'))).toMatch(/also needs followed, together,timers of more than/);
     expect(shown({ without: [] })).toMatch(/timers of more than.*a client's repeat after/);
   });

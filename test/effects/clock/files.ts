@@ -11,6 +11,8 @@ export const BASE = { format: 'composite-finality/effects', version: 2, cwd: joi
 
 export const fileAt = (path: string): EffectsFile => ({ ...parse(readFileSync(path, 'utf8')), cwd: dirname(path) });
 
+export const EXPIRY_SHOP: EffectsFile = { ...fileAt(join(HERE, 'expiry.effects.yaml')), cwd: EXPIRY };
+
 export const twin = <File extends { readonly env?: object | undefined }>(file: File, isFixed: boolean): File => ({
   ...file,
   passEnv: [],

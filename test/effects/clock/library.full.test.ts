@@ -211,15 +211,15 @@ it.each([
   expect(followers.whyNot).toBe(why);
 });
 
-it('replaces no wait and no reading of the time that its page does not name', () => {
-  const page = readFileSync(join(HERE, '../../../docs/guides/clock.md'), 'utf8');
+it('replaces no wait and no reading of the time that its header does not name', () => {
+  const header = readFileSync(join(HERE, '../../../effects/clock/library/clock.h'), 'utf8');
   const symbols = shell(`nm --dynamic --defined-only --format=just-symbols ${clock.environment.LD_PRELOAD}`);
   const isOtherForm = (name: string) => /^_|64$/.test(name);
   const isOnlyWatched = (name: string) =>
     /exec|spawn|^socket$|setsockopt|signal|broadcast|timer_(create|delete)/.test(name);
   const functions = symbols.split('\n').filter((name) => !isOtherForm(name) && !isOnlyWatched(name));
   expect(functions).toContain('thrd_sleep');
-  expect(functions.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
+  expect(functions.filter((name) => !header.includes(`\`${name}\``))).toEqual([]);
 });
 
 it('is compiled anew if its copy in the cache is empty', () => {

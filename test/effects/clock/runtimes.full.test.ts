@@ -9,7 +9,7 @@ import type { EffectsFile } from '../../../runs/roles.ts';
 import { sizeOf } from '../../search.ts';
 import { installIn } from '../examples.ts';
 import { CAN_CONTAIN, failedIn, flat, only, tester } from '../tested.ts';
-import { BASE, EXPIRY, fileAt, twin } from './files.ts';
+import { BASE, EXPIRY, EXPIRY_SHOP, twin } from './files.ts';
 
 const { tested, folder } = tester();
 const REPLAYS = sizeOf({ sample: 1, whole: 20 });
@@ -28,7 +28,7 @@ beforeAll(() => {
 });
 
 describe.each(Object.entries(RUNTIMES))('an expiry on %s', (_, changes) => {
-  const file = { ...fileAt(join(EXPIRY, 'shop.effects.yaml')), ...changes, ...only('time-passes') };
+  const file = { ...EXPIRY_SHOP, ...changes, ...only('time-passes') };
 
   it('passes if it cancels the payment first', async () => {
     const { exitCode, text } = await tested(twin(file, true), { jobs: 2 });

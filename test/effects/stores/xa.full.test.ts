@@ -118,7 +118,8 @@ const server = await usersServer('mysql');
 test("on the user's server, no program may list the branches of others", async () => {
   process.env.XA_SERVER = server.url();
   const file = Object(example('xa/transfer', 'right'));
-  const setup = file.database.setup.replace('< setup.sql', "-e 'xa recover'");
-  const { exitCode, text } = await tested({ ...file, database: { ...file.database, setup, server: 'env:XA_SERVER' } });
+  const setup = file.services.db.setup.replace('< setup.sql', "-e 'xa recover'");
+  const db = { ...file.services.db, setup, server: 'env:XA_SERVER' };
+  const { exitCode, text } = await tested({ ...file, services: { ...file.services, db } });
   expect([exitCode, flat(text)], text).toEqual([2, expect.stringContaining('the whole server by XA RECOVER')]);
 });
