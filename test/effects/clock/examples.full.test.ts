@@ -43,6 +43,6 @@ it.each([
 ])('the repaired %s of the tutorials stays green', async (name, program, wrong, right) => {
   written(readFileSync(join(EXAMPLES, name, program), 'utf8').replace(wrong, right), program);
   const file = fileAt(join(EXAMPLES, name, `${name}.effects.json`));
-  const { exitCode, text } = await tested({ ...file, ...TIMED, cwd: folder }, { jobs: 2 });
+  const { exitCode, text } = await tested({ ...file, ...TIMED, version: file.version, cwd: folder }, { jobs: 2 });
   expect(exitCode, text).toBe(0);
 });
