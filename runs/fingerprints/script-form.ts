@@ -6,7 +6,7 @@ import { INSTALLED, isFile, textOf, wordsOf } from './target-files.ts';
 import { shortDigest } from './test-form.ts';
 
 const COMMAND = /(^|\.)(run|client|probe|worker|setup|recover)$/;
-const OF_TEST = /^(client|(effects|given|books|always|services)\..+)$|probe$/;
+const OF_TEST = /^(client|(effects|given|books|always)\..+)$|probe$/;
 /** A command also names data, which a run changes. */
 const SCRIPT = /\.([cm]?[jt]s|py|rb|php|pl|(ba|z)?sh|go|java|kts?|exs|lua|sql|jq|awk|hurl|http)$/;
 
@@ -24,7 +24,10 @@ export function formOfScripts(members: object, path = '.'): TestForm {
     .map(
       ([name, text]) => [name, wordsOf(String(text).replace(/^(\w+:)+/, '')).map((word) => from(cwd, word))] as const,
     );
-  const program = commands.flatMap(([name, files]) => (OF_TEST.test(name) ? [] : files));
+  /** Up to version 2, the command of a service stands in for a provider. Since then it is the program under test. */
+  const servicesAreMocks = !(Object(members).version >= 3);
+  const isOfTest = (name: string): boolean => OF_TEST.test(name) || (servicesAreMocks && name.startsWith('services.'));
+  const program = commands.flatMap(([name, files]) => (isOfTest(name) ? [] : files));
   const isScript = (file: string) =>
     isFile(file) && (SCRIPT.test(file) || (file.startsWith(here) && textOf(file).startsWith('#!')));
   return Object.fromEntries(

@@ -55,15 +55,29 @@ export function filesOfTarget(target: string, start = ''): TargetFiles {
   }
 }
 
-/** A file and its program. Its commands name their files from its folder, and the first of them runs the program. */
-export function filesOfFile(path: string, commands: readonly string[]): TargetFiles {
-  const fromHere = (word: string): string => {
-    const there = join(dirname(path), word.replace('{here}/', ''));
-    return !isAbsolute(word) && isFile(there) ? there : word;
+/** A command of a file. `cwd` is the folder in which it runs, from that of the file. */
+export interface FileCommand {
+  readonly run: string;
+  readonly cwd?: string | undefined;
+}
+
+/** A file and the files of its commands. The build is known only if that of each of the `programs` is, whatever the `others` run. */
+export function filesOfFile(
+  path: string,
+  programs: readonly FileCommand[],
+  others: readonly FileCommand[],
+): TargetFiles {
+  const here = dirname(path);
+  const located = (folder: string, word: string): string =>
+    word.includes('{here}') ? join(here, word.replace('{here}', '.')) : isAbsolute(word) ? word : join(folder, word);
+  const filesOf = ({ run, cwd = '.' }: FileCommand): TargetFiles => {
+    const folder = located(here, cwd);
+    const words = wordsOf(run).map((word) => (isFile(located(folder, word)) ? located(folder, word) : word));
+    return filesOfCommand(words.map((word) => JSON.stringify(word)).join(' '));
   };
-  const quoted = (command: string) => wordsOf(command).map((word) => JSON.stringify(fromHere(word)));
-  const found = commands.map((command) => filesOfCommand(quoted(command).join(' ')));
-  return { files: [...new Set([path, ...found.flatMap(({ files }) => files)])], isKnown: found[0]?.isKnown ?? true };
+  const ofPrograms = programs.map(filesOf);
+  const files = [...ofPrograms, ...others.map(filesOf)].flatMap((each) => each.files);
+  return { files: [...new Set([path, ...files])], isKnown: ofPrograms.every(({ isKnown }) => isKnown) };
 }
 
 /** The words that are a file, also as in `--config=sink.json`, and what they mention. */

@@ -205,11 +205,16 @@ function concealingOf(spec: EffectsSpec): ReturnType<typeof concealing> {
   );
 }
 
-/** The file and the program's own files. Commands name them from the folder of the file. */
+/**
+ * The file and the program's own files. The build of a system is known only if that of every service is. In a file of an older
+ * version, the first command stands for the program, whose worker is taken to run the same code.
+ */
 function buildOf(path: string, spec: EffectsSpec, sources: readonly string[]) {
-  const commands = commandsOf(spec);
-  const { files, isKnown } = filesOfFile(path, commands);
-  const build = (isKnown && commands.length > 0) || sources.length > 0 ? 'files' : 'unknown';
+  const services = spec.ownServices.map(({ run = '', cwd = spec.cwd }) => ({ run, cwd }));
+  const programs = spec.isSystem ? services : services.slice(0, 1);
+  const others = commandsOf(spec).map((run) => ({ run, cwd: spec.cwd }));
+  const { files, isKnown } = filesOfFile(path, programs, others);
+  const build = isKnown || sources.length > 0 ? 'files' : 'unknown';
   return { files: [...new Set([...files, ...sources])], build } as const;
 }
 

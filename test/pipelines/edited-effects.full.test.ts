@@ -1,10 +1,11 @@
 /** An effects file is edited in place after its policy was written. */
 
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { readSpec } from '../../effects/reader/read.ts';
+import { since } from '../../runs/fingerprints/asked-files.ts';
 import { runConformance } from '../../runs/library/conformance.ts';
 import { type EffectsOptions, testEffects } from '../../runs/library/effects.ts';
 import { folder } from '../bin/folder.ts';
@@ -54,6 +55,33 @@ test('the script that reads the books is a part of the test, and the program is 
   expect(gate(right, await run('echo paid >> "$1"', 'uniq | wc -l'))).toContain(
     "effects.pay.list.run's script has changed",
   );
+});
+
+test('in a system, the code of every service is under test, in whatever folder it runs', async () => {
+  for (const service of ['front', 'back']) {
+    mkdirSync(join(path, service));
+    written(`${service}/main.mjs`, `// ${service}`);
+  }
+  const run = (back: string) => {
+    const services = {
+      front: { run: 'node main.mjs {order}', cwd: 'front' },
+      back: { run: back, cwd: '{here}/back' },
+      bank: { env: 'BANK_URL' },
+    };
+    const effects = { pay: { at: 'bank', do: 'POST /pay' } };
+    written(
+      'two.effects.json',
+      JSON.stringify({ format: 'composite-finality/effects', version: 3, services, effects }),
+    );
+    return tested('two.effects.json', { signal: AbortSignal.abort() });
+  };
+  const before = await run('node main.mjs');
+  expect(before.record?.header.build).toBe('files');
+
+  written('back/main.mjs', '// changed');
+  expect(before.record && since('before', before.record).changed).toEqual([join(path, 'back/main.mjs')]);
+  expect((await run('node main.mjs')).record?.header.test).toEqual(before.record?.header.test);
+  expect((await run('npm start')).record?.header.build).toBe('unknown');
 });
 
 test('the script of a probe is a part of the test', async () => {
