@@ -8,9 +8,12 @@ import { blocksOf, missingFrom, runBlocks, runPage } from './page-commands.ts';
 import { sampleOf } from './search.ts';
 import { TUTORIALS } from './tutorials.ts';
 
+const VENDOR = 'docs/guides/vendor.md';
+
 /** Pages and first lines of blocks that are not run here, and why. */
 const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])[] = [
   ['README.md', 'npm ci', 'installs everything anew; .ci/run does it, with the package in an empty folder'],
+  [VENDOR, '', 'needs the packed package; test/vendor-guide.full.test.ts runs all of it with that'],
   ['CONTRIBUTING.md', 'npm ci', 'installs everything anew; .ci/run does it'],
   [
     'docs/guides/ci.md',
@@ -32,7 +35,6 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
     '',
     'needs the package and free ports; test/kit/operating.slow.test.ts runs it with both',
   ],
-  ['docs/guides/systems.md', 'finality doctor', 'needs a system; test/conformance/system has files for ours'],
   ['docs/guides/a2a.md', 'npm pkg', 'installs packages, which are there already'],
   ['docs/guides/a2a.md', 'finality doctor', 'needs an agent; the page also runs the same commands with one of ours'],
   [
@@ -51,7 +53,7 @@ const isLeftOut = (page: string) => (commands: string) =>
   NOT_RUN.some(([of, start]) => of === page && commands.startsWith(start));
 
 /** These run on every change, since their commands take seconds. */
-const SHORT = ['docs/guides/traces.md', 'docs/guides/recovery.md'];
+const SHORT = ['docs/guides/incidents.md'];
 /** `.ci/full` also runs these, and a sample of the other pages. */
 const isFirstRead = (page: string) => page === 'README.md' || TUTORIALS.includes(page);
 
@@ -103,7 +105,10 @@ describe('examples in a help text', () => {
 describe('a tutorial', () => {
   it.each(TUTORIALS)('%s shows a failure, its repair, FIXED and the gate, in that order', (page) => {
     const shown = blocksOf(page).map(({ info, text }) => `${info}\n${text}`);
-    expect(shown.join('\n')).toMatch(/^FAIL .*^diff .*FIXED.*^finality gate /ms);
+    expect(shown.join('\n')).toMatch(/^FAIL .*^diff .*FIXED.*^(npx )?finality gate /ms);
+  });
+
+  it.each(TUTORIALS.filter((page) => page !== VENDOR))('%s has no command that is left out here', (page) => {
     expect(commandsOf(page).filter(isLeftOut(page))).toEqual([]);
   });
 

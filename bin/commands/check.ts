@@ -34,7 +34,7 @@ export function checkCommand(): Command {
       'after',
       `
 A trace has one JSON object a line: first {"format":"composite-finality/trace","version":1}, then what happened, in its
-order. docs/guides/traces.md shows how to write one from an incident report or a log, and what may be left out. Memory grows only
+order. docs/guides/incidents.md shows how to write one from an incident report or a log, and what may be left out. Memory grows only
 with the composites that are open at once.
 
 A property counts if the trace exercised it, and if its assumptions hold. One trace never meets every situation, so a

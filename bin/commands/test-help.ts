@@ -2,13 +2,13 @@
 
 const ROLES_HELP = `
 Roles, and their pages in the package's folder docs:
-  effects      an unmodified script, REST service or MCP server, described in a short file   guides/effects.md
+  effects      an unmodified script, REST service or MCP server, described in a short file   guides/applications.md
   party        a program in any language, against a role of your own XState system           guides/model-to-code.md
-  sink         a participant of two-phase commit, behind a JSON-RPC adapter                  guides/vendor.md
+  sink         a participant of two-phase commit, behind a JSON-RPC adapter                  guides/sinks.md
   hooks        a sink that is four functions or an existing API behind the sink kit          hooks.md
   saga         a saga orchestrator or workflow engine, behind an adapter                     orchestrator-contract.md
   coordinator  a coordinator of two-phase commit, behind an adapter                          coordinator-contract.md
-  system       a coordinator, sinks and a log that run together, named in a file             guides/systems.md
+  system       a coordinator, sinks and a log that run together, named in a file             guides/operating.md
   log          Redis, PostgreSQL, etcd, MySQL, NATS or SQLite as a decision log, by its URL  guides/logs.md
   agent        an A2A agent, by its URL                                                      guides/a2a.md
   delegator    a program that hands tasks to A2A agents, behind an adapter                   delegator-contract.md
@@ -41,15 +41,16 @@ export const EFFECTS_HELP = `
 The target is a file that says how to start your unmodified program, and which requests have an effect. This one is for a
 REST service that takes POST /payments and charges at a bank, which the harness mocks:
 
-  { "format": "composite-finality/effects", "version": 1,
-    "serve": { "run": "node server.js", "port": "env:PORT" },
+  { "format": "composite-finality/effects", "version": 3,
+    "services": {
+      "shop": { "run": "node server.js", "port": "env:PORT" },
+      "bank": { "env": "BANK_URL", "key": "header:Idempotency-Key" } },
     "key": "header:Idempotency-Key",
-    "services": { "bank": { "env": "BANK_URL", "key": "header:Idempotency-Key" } },
     "effects": {
       "pay": { "do": { "call": "POST /payments", "body": { "order": "{order}", "amount": 900 } } },
       "charge": { "at": "bank", "do": "POST /charges" } } }
 
-docs/guides/effects.md explains it, and has files for a script, an MCP server and a Temporal workflow. \`finality learn\` drafts the
+docs/guides/applications.md explains it, and has files for a script, an MCP server and a workflow. \`finality learn\` drafts the
 file of a script, and that of a server from a HAR file, an OpenAPI document or your own test.
 
 Exit codes: 0 passed; 1 a fault did harm; 2 something was not judged; 3 the program could not be used; 64 usage; 65 a bad file.

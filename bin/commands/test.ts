@@ -50,7 +50,7 @@ export function testCommand(): Command {
     )
     .option(
       '--power-loss',
-      'a kill also loses what was not synced in the data folder (Linux; docs/guides/power-loss.md)',
+      'a kill also loses what was not synced in the data folder (Linux; docs/reference/power-loss.md)',
     )
     .option('--timeout <s>', 'end after so many seconds; cases that are not done by then count as not judged')
     .option('--jobs <n>', 'the most cases that run at once, if the target can be started several times', DEFAULTS.jobs)
@@ -78,7 +78,10 @@ export function testCommand(): Command {
     .option('--as <role>', 'the role of that system which the target implements')
     .option('--max-states <n>', `a larger model is tested on seeded runs (default: ${DEFAULT_MAX_STATES})`)
     .optionsGroup('For effects:')
-    .option('--real-time', "leave the program's clock alone, so that every wait takes real time (docs/guides/clock.md)")
+    .option(
+      '--real-time',
+      "leave the program's clock alone, so that every wait takes real time (docs/guides/applications.md)",
+    )
     .option('--only <faults>', 'try only these faults, with commas between, such as repeat,kill-after')
     .option('--all', 'try every pair of faults, without pruning')
     .option('--contain', 'run the program in a network namespace (default: where the machine allows it)')

@@ -117,8 +117,9 @@ export function mayQueueJob({ routes }: Action, spec: Spec): boolean {
 function checkStores(spec: Spec, problem: Problem): void {
   const { server, version } = spec;
   const lacksDatabase = databasesOf(spec).length === 0;
+  const addDatabase = spec.isSystem ? 'Add a service with "kind": "postgres" or "mysql".' : 'Add one.';
   for (const { name, place = ['effects', name], routes } of [...spec.effects, ...flowPartsOf(spec)])
-    problem(lacksDatabase && routes.some(({ sql }) => sql), place, '"sql" needs a "database".', 'Add one.');
+    problem(lacksDatabase && routes.some(({ sql }) => sql), place, '"sql" needs a "database".', addDatabase);
   /** In a system, a store is also reached by its name. */
   for (const { name: store } of spec.isSystem ? [] : spec.installed) {
     problem(version === 1, [store], `Version 1 has no "${store}".`, 'Write "version": 2.');

@@ -80,7 +80,7 @@ const GENERAL = {
     "at port {port}, faults at messages that neither have the order's id nor follow it, or after the first {most}",
   'longer-orders':
     'three requests that meet; and the later actions of an order after two faults, or after it has met another request',
-  'cold-process': 'faults that need a process which has served nobody yet: "serve": { "fresh": true }',
+  'cold-process': 'faults that need a process which has served nobody yet: give the server "fresh": true',
   mocks: 'whether the real {services} {are} like the mock',
   amounts: 'amounts, except at providers whose effects name their "amount"',
   'uncounted-writes': 'writes that the file does not count{more}',

@@ -5,7 +5,7 @@
 import { CAUGHT_BY, catchesIn, FIRST_RUN, PROGRAMS, played } from '../../test/conformance/programs.ts';
 
 const [pattern] = process.argv.slice(2);
-if (pattern === undefined) throw new Error('name the programs, such as saga/fifth');
+if (pattern === undefined) throw new Error('name the programs, such as saga/python-generators');
 
 for (const program of PROGRAMS.filter(({ batch, name }) => `${batch}/${name}`.match(pattern))) {
   const began = performance.now();

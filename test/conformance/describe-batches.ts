@@ -1,6 +1,6 @@
 /**
  * The tests of one role's model-written programs. Each fault is caught by the case that has been seen to catch it. The
- * right designs share the cases among them; `npm run pages:programs` plays every case on each.
+ * right designs share the cases among them; `npm run generate -- caught-programs` plays every case on each.
  */
 import { describe, expect, test } from 'vitest';
 import { sizeOf } from '../search.ts';

@@ -1,6 +1,6 @@
 /**
  * Every known fault that a test leaves out, with the reason. No test has a list of its own, and
- * docs/generated/faults.md shows this one (`npm run pages:faults`).
+ * docs/generated/faults.md shows this one (`npm run generate -- faults`).
  *
  * `ROLE/BATCH/FAULT` is a program in `test/corpus/ROLE/BATCH`, which no test plays.
  * `ROLE/search-alone/MUTANT` is a mutant that the named cases catch, and that generated schedules alone need not catch.

@@ -62,5 +62,5 @@ export function names({ clauses }: LabelledFault, { failed, violated }: CaseResu
   return clauses.includes('CONTRACT') ? broken.length > 0 : broken.some((clause) => clauses.includes(clause));
 }
 
-/** By batch and fault: the case that catches it. Written by `npm run pages:sinks`. */
+/** By batch and fault: the case that catches it. Written by `npm run generate -- caught-sinks`. */
 export const caughtBy = (): Readonly<Record<string, Readonly<Record<string, string>>>> => read('caught-by.json');

@@ -51,6 +51,9 @@ test.concurrent.each(sampleOf(EXPECTED, EXPECTED.length))(
 
 searchTest('kills.json names a case that kills each of them', () => kills.check());
 
-searchTest('docs/generated/kill-table.md says which case catches which (`npm run pages:kills` writes it)', async () => {
-  await expect(killTablePage(SINK, table, KILL_ROWS)).toMatchFileSnapshot('../../../docs/generated/kill-table.md');
-});
+searchTest(
+  'docs/generated/kill-table.md says which case catches which (`npm run generate -- kill-table` writes it)',
+  async () => {
+    await expect(killTablePage(SINK, table, KILL_ROWS)).toMatchFileSnapshot('../../../docs/generated/kill-table.md');
+  },
+);

@@ -41,7 +41,7 @@ describe('the requirements of draft-das-composite-execution-finality-01', () => 
 });
 
 describe('paths through the child machine', () => {
-  test('are those that the machine has (`npm run pages:paths` writes them)', () => {
+  test('are those that the machine has (`npm run generate -- child-paths` writes them)', () => {
     const written = readFileSync(new URL('../../../conformance/sink/cases/child-paths.ts', import.meta.url), 'utf8');
     const plain = (text: string) => text.replaceAll(/\s+/g, '').replaceAll(',]', ']').replaceAll(',}', '}');
     expect(plain(written)).toBe(plain(childPathsFile()));

@@ -15,7 +15,7 @@ export const namesIn = (folder: string): readonly string[] => Object.keys(allIn(
 
 export function caughtBy(folder: string, name: string): Caught {
   const caught = allIn(folder)[name];
-  if (caught === undefined) throw new Error(`${pathOf(folder)} lacks ${name}: run npm run record:effects`);
+  if (caught === undefined) throw new Error(`${pathOf(folder)} lacks ${name}: run npm run generate -- caught-effects`);
   return caught;
 }
 

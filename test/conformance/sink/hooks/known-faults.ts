@@ -19,7 +19,7 @@ export function testKnownFaults(name: string): void {
   const faulty = FAULTY_HOOKS.filter(({ batch }) => batch === name);
 
   test.each(faulty)('$name is caught at its hook by the recorded case', async (hooks) => {
-    const id = CAUGHT_BY.of(hooks) ?? expect.unreachable('no case is recorded: run `npm run pages:hooks`');
+    const id = CAUGHT_BY.of(hooks) ?? expect.unreachable('no case is recorded: run `npm run generate -- caught-hooks`');
     expect(CASE_IDS, 'the cases of the default run').toContain(id);
     await expectCaught(hooks, { cases: [id] });
   });

@@ -2,7 +2,7 @@
  * The model-written hooks of `test/corpus/hooks`. The folder of a batch has
  * - `expected.json`, with the model's labels;
  * - `first-run.json`, with the result of the first run;
- * - `caught-by.json`, with the case that catches each fault today. `npm run pages:hooks` writes it.
+ * - `caught-by.json`, with the case that catches each fault today. `npm run generate -- caught-hooks` writes it.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
