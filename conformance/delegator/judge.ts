@@ -22,7 +22,7 @@ const TIMED: readonly PropertyId[] = ['GATE-DUE', 'GATE-WORK', 'GATE-LIST'];
 
 export const mayBeLate = (property: PropertyId): boolean => TIMED.includes(property);
 
-/** The failed check for a violated property. `trace` is that of the task, up to the violation. */
+/** The failed check for a violated property. `trace` is that of the task up to the violation, and `account` is from just before it. */
 export function judgeViolation(
   property: PropertyId,
   account: DelegatorAccount,

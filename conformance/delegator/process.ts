@@ -19,13 +19,14 @@ const POLL_MS = 2;
  * if it is down, so their callers need not. A call that an agent holds up stays open after `send` has returned.
  */
 export class DelegatorProcess {
-  /** It was once started without trust in the organization. What that has escalated stays so, whatever is trusted later. */
+  /** It was once started without trust in the organization. Obligations that it escalated then stay escalated, whatever is trusted later. */
   hasStartedWithoutTrust = false;
   private readonly session: Session;
   private readonly delegations: Delegations;
   private readonly clock: DelegatorClock;
   private restarting: Promise<void> | undefined;
   private kills = 0;
+  /** The calls that `unlessHeldUp` has waited for, and that have no response yet. */
   private openCalls = 0;
   /** A first cancel has overtaken a call that is held up, and has no response yet. A kill could make it get lost. */
   private mayLoseCancel = false;
@@ -65,7 +66,10 @@ export class DelegatorProcess {
     }
   }
 
-  /** Makes a call that may change something. It is `interrupted` if the delegator was killed before it responded. */
+  /**
+   * Makes a call that may change something. It is `interrupted` if the delegator was killed before it responded. Otherwise it is
+   * `delivered`, even if the response is an error or is still held up: only what the delegator then does is judged.
+   */
   async send<K extends keyof DelegatorMethods>(
     method: K,
     params: ParamsOf<DelegatorMethods, K>,

@@ -55,8 +55,8 @@ export class Session {
     return this.delegations >= REUSED;
   }
 
-  /** Writes off what only a person can end, so that the next schedule has the process to itself. */
-  async hasClosed(delegations: readonly string[]): Promise<boolean> {
+  /** Cancels and writes off what is still open, before the next schedule. It returns whether the delegator has responded to all of that. */
+  async tryToClose(delegations: readonly string[]): Promise<boolean> {
     const close = async (delegation: string) => {
       await this.incarnations.ask('delegation.cancel', { delegation });
       await this.incarnations.ask('delegation.writeOff', { delegation, by: 'Ann Lee', reason: 'the test is over' });

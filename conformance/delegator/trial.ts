@@ -41,6 +41,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
   readonly incarnations: Session['incarnations'];
   readonly delegations: Delegations;
   readonly driver: DelegatorDriver;
+  /** The signed receipts that the mock agents have sent, by key. An agent may offer one of them for another task. */
   readonly statements = new Map<string, string>();
   /** How many calls have reached the agents. */
   callsToAgents = 0;
@@ -48,7 +49,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
   private phase: Phase = { name: 'running' };
 
   constructor(options: TrialOptions) {
-    /** A session that an earlier schedule has left has its folder already. */
+    /** A session that an earlier schedule has left has its folder already, so the base class is to make none. */
     const spare = options.spare?.take(Session);
     super(spare === undefined ? options : { ...options, dataDir: () => '' }, {
       properties: TESTED_PROPERTIES.delegator.map(({ id }) => id),
@@ -99,7 +100,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
     const isIdle = !driver.process.hasOpenCalls && !this.isDown;
     const isReusable = spare !== undefined && hasPassed && isTrustIntact && isIdle && !session.isWorn;
     const stillHeld = this.delegations.begun.filter(({ witness }) => witness.account.freedAt === null);
-    if (isReusable && (await session.hasClosed(stillHeld.map(({ name }) => name)))) await spare.leave(session);
+    if (isReusable && (await session.tryToClose(stillHeld.map(({ name }) => name)))) await spare.leave(session);
     else await session.end();
   }
 

@@ -13,6 +13,9 @@ interface Row {
 export type Side = 'delegator' | 'organization' | 'operator';
 export type Writer = (role: Side, body: ObservationBody) => Observation;
 
+/** The account counts at most two idle moments after an event, so further ones are left out of the trace. */
+const IDLES_THAT_COUNT = 2;
+
 const isFreeing = (says: Testimony): boolean => says === 'reversed' || says === 'nothing';
 
 /**
@@ -36,7 +39,7 @@ export class DelegationWitness {
   say(role: Side, body: ObservationBody): void {
     this.account = delegatorAfter(this.account, this.write(role, body));
     if (body.type === 'delegator.idle' || body.type === 'record.listed') return;
-    this.idles = 2;
+    this.idles = IDLES_THAT_COUNT;
     this.lastCard = this.lastListing = '';
     if (body.type === 'evidence.confirmed' && isFreeing(body.says)) this.suspect = { says: body.says };
     if (body.type === 'call.answered' && body.says !== undefined && isFreeing(body.says) && !this.account.mayFree)
@@ -80,6 +83,7 @@ export class DelegationWitness {
       this.note('delegator', 'is told again to cancel the task');
       return;
     }
+    /** The cancel of a completed task must hold its budget again. That is assumed here, and the next look at the budget checks it. */
     if (freedAt !== null && owed.applies && !mustBeSettled(owed))
       this.say('delegator', { type: 'budget.held', byRevocation: true });
     this.say('delegator', { type: 'cancel.sent' });

@@ -48,7 +48,7 @@ export class AnswerMonitor {
   private readonly promised = new Map<string, Names>();
   private claims: Claim[] = [];
   /** By child: what the sink's clock showed when it first heard of it. No receipt about the child is older. */
-  private readonly since = new Map<string, number>();
+  private readonly firstHeardAt = new Map<string, number>();
 
   constructor(report: (finding: Finding) => void) {
     this.report = report;
@@ -83,11 +83,12 @@ export class AnswerMonitor {
     }
   }
 
-  /** What took effect by now can be seen: claims that were made before `since` are due. */
-  seen(moment: Moment, since: readonly Claim[]): void {
-    for (const claim of since)
-      if (moment.effects(claim.compositeId, claim.childId)?.length === 0) this.find([withoutEffect(claim.method)]);
-    this.claims = this.claims.filter((claim) => !since.includes(claim));
+  /** What took effect by now can be seen: `due` are the claims that were pending before that look began. */
+  seen(moment: Moment, due: readonly Claim[]): void {
+    for (const claim of due)
+      if (moment.effects(claim.compositeId, claim.childId)?.length === 0)
+        this.reportOnce([withoutEffect(claim.method)]);
+    this.claims = this.claims.filter((claim) => !due.includes(claim));
   }
 
   /** Answers that tell of effects which could not be seen yet. */
@@ -96,7 +97,7 @@ export class AnswerMonitor {
   }
 
   private hearsOf(call: Pick<Call, 'compositeId' | 'childId'>, { sinkTime }: Moment): void {
-    if (sinkTime !== null && !this.since.has(keyOf(call))) this.since.set(keyOf(call), sinkTime);
+    if (sinkTime !== null && !this.firstHeardAt.has(keyOf(call))) this.firstHeardAt.set(keyOf(call), sinkTime);
   }
 
   private judge(method: SinkMethod, call: Call, said: Said, moment: Moment): void {
@@ -104,25 +105,18 @@ export class AnswerMonitor {
     const child = moment.childOf(compositeId, childId);
     const promise = this.promised.get(keyOf(call));
     /** A promise that is made now is about the handle of the call, whatever was promised before. */
-    const standing = method === 'sink.prepare' && said.state === 'PREPARED' ? undefined : promise;
-    /**
-     * A message with another handle, or for another list of children, may be refused without a change of the promise.
-     */
-    const isAboutIt =
-      method === 'sink.status' ||
-      (promise === undefined && child !== undefined && idIn(call.handle) === child.handle.handleId) ||
-      (promise !== undefined &&
-        promise.handleId === idIn(call.handle) &&
-        promise.compositeDigest === call.compositeDigest);
+    const earlierPromise = method === 'sink.prepare' && said.state === 'PREPARED' ? undefined : promise;
+    /** A message with another handle, or for another list of children, may be refused without a change of the child's state. */
+    const tellsState = method === 'sink.status' || hasHandleOfChild(call, child, promise);
     const effects = moment.effects(compositeId, childId);
-    const isJudged = method !== 'sink.prepare' && moment.isAtRest && isAboutIt && child !== undefined;
+    const isJudged = method !== 'sink.prepare' && moment.isAtRest && tellsState && child !== undefined;
     if (effects === null && tellsOfAnEffect(said)) this.claims.push({ compositeId, childId, method });
-    this.find(
+    this.reportOnce(
       findingsIn(method, said, {
         hasEffect: effects === null ? null : effects.length > 0,
         possible: isJudged ? this.possible.of(moment.trace, call, moment.isRefusedForGood(child)) : null,
-        about: aboutOf(call, said, standing, moment.sinkId),
-        made: moment.sinkTime === null ? null : { from: this.since.get(keyOf(call)) ?? 0, to: moment.sinkTime },
+        about: aboutOf(call, said, earlierPromise, moment.sinkId),
+        made: moment.sinkTime === null ? null : { from: this.firstHeardAt.get(keyOf(call)) ?? 0, to: moment.sinkTime },
       }),
     );
   }
@@ -136,7 +130,7 @@ export class AnswerMonitor {
     if (moment.childOf(compositeId, childId) === undefined) return;
     const effects = moment.effects(compositeId, childId);
     if (effects === null || effects.includes(actDigest)) return;
-    this.find([
+    this.reportOnce([
       {
         clause: 'CEF-COO-12',
         saw: `sink.effects lists an effect of ${childId} that the provider does not have`,
@@ -145,13 +139,19 @@ export class AnswerMonitor {
     ]);
   }
 
-  /** Each finding once. */
-  find(findings: readonly Finding[]): void {
+  reportOnce(findings: readonly Finding[]): void {
     for (const finding of findings) {
       const { size } = this.reported;
       if (this.reported.add(`${finding.clause} ${finding.saw}`).size > size) this.report(finding);
     }
   }
+}
+
+/** Whether the call has the handle with which the child has promised or, before a promise, the one that was issued for it. */
+function hasHandleOfChild(call: Call, child: IssuedChild | undefined, promise: Names | undefined): boolean {
+  const handleId = idIn(call.handle);
+  if (promise === undefined) return handleId === child?.handle.handleId;
+  return handleId === promise.handleId && call.compositeDigest === promise.compositeDigest;
 }
 
 /**

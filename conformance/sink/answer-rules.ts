@@ -38,7 +38,7 @@ export interface Said {
 export interface Known {
   /** Whether the provider has its effect; null if that can be seen only later. */
   readonly hasEffect: boolean | null;
-  /** The states that it may be in; null if the answer is not about the handle that it has promised with. */
+  /** The states that it may be in; null if its state is not judged at this response. */
   readonly possible: readonly ChildState[] | null;
   /** Each of them is something that a receipt may truthfully be about. */
   readonly about: readonly Names[];

@@ -41,7 +41,7 @@ export interface DriverContext {
   readonly slower: number;
   readonly dataDir: string;
   readonly recorder: Recorder;
-  /** It is shown every response in the moment in which that arrives. */
+  /** The driver's `observer` shows it every response, in the moment in which that arrives. */
   readonly monitor: AnswerMonitor;
   connect(surroundings: Partial<Surroundings<SinkMethods>>): Incarnations<SinkMethods>;
   warn(what: string): void;
@@ -51,8 +51,8 @@ export interface DriverContext {
  * Owns the sink's process and all that surrounds it: the clock, the issuer of handles, and the mock log and provider.
  *
  * `start` comes first. A child then usually goes through `issue`, `stage`, `prepare`, `decide`, and `commit` or `abort`, but a case may
- * leave out, repeat or overlap these. `crash` and `startAgain` may come between any two. Each request about a child ends with a look at
- * the effects, so a case can count them as soon as it has the response.
+ * leave out, repeat or overlap these. `crash` and `startAgain` may come between any two. `prepare`, `commit`, `abort` and `status` end
+ * with a look at the effects, so a case can count them as soon as it has the response.
  */
 export class SinkDriver {
   readonly incarnations: Incarnations<SinkMethods>;
@@ -66,6 +66,7 @@ export class SinkDriver {
   /** Every call in either direction, from which a failure is diagnosed. */
   readonly exchanges: Exchanges;
   private readonly context: DriverContext;
+  /** What is staged, revoked or switched off at the sink. From that follows what its check of a handle must find. */
   private readonly broughtAbout = new BroughtAbout();
   /** It is made at the first start, since it needs the sink's id and algorithm. */
   private issuer: Issuer | undefined;
@@ -108,7 +109,10 @@ export class SinkDriver {
     const { options, name, variant, dataDir } = this.context;
     let sink = await incarnations.start(time.sinkTime());
     /** A scripted crash may hit a call that the sink makes while it starts. Each such crash happens only once. */
-    while (sink === undefined) sink = await incarnations.start(time.sinkTime());
+    while (sink === undefined) {
+      this.witness.restarted();
+      sink = await incarnations.start(time.sinkTime());
+    }
     if (sink.capabilities.virtualClock !== true && time.isDriven) {
       /** The sink was told the time of a clock that it does not follow. */
       time.isReal();

@@ -1,4 +1,4 @@
-/** What is told of a sink's trace: more than the registry counts as steps, less than everything. */
+/** Which observations of a sink's trace a report shows as steps. */
 
 import type { Telling } from '../../harness/runner/schedule-lines.ts';
 import type { Observation } from '../../model/observation.ts';

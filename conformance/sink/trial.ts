@@ -16,13 +16,14 @@ import { propertiesOf, type Variant } from './variant.ts';
  *
  * The runner calls `start`, runs a case, and calls `end`. The case sends its requests through `driver`. It restarts the sink and lets time
  * pass through the trial, because those two steps are judged here. Other checks come from the case itself, from the monitor of
- * responses, and from the monitors of the properties, which read the trace.
+ * responses, and from the monitors of the properties, which read the trace. The runner makes the verdict of all checks. If every
+ * failed one has `mayBeLate`, it first runs the case again with more time.
  */
 export class Trial extends AdapterTrial<SinkMethods> {
   readonly driver: SinkDriver;
   readonly incarnations: Incarnations<SinkMethods>;
   readonly diagnosis: Diagnosis;
-  /** The sink digests a difficult act wrongly. Later cases do without such acts, since they would all find the same fault. */
+  /** The sink computes a wrong digest for an act that is hard to canonicalize. Later cases do without such acts, since they would all find the same fault. */
   isPlain = false;
   private readonly variant: Variant;
   private readonly monitor = new AnswerMonitor((finding) =>
@@ -130,7 +131,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
     if (this.isDriven) {
       const expected = time.sinkTime();
       const response = await this.driver.call('clock.advance', { ms });
-      this.monitor.find(judgeClock(ms, expected, response));
+      this.monitor.reportOnce(judgeClock(ms, expected, response));
       await observer.look();
       return response;
     }

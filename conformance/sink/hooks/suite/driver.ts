@@ -125,6 +125,7 @@ export class HooksDriver {
     return order;
   }
 
+  /** Records the call and its response. The order's phase says here that the call has begun; `noteAnswer` later says how it has ended. */
   async ask(hook: HookName, order: Order, plan?: Plan): Promise<Answered> {
     const { rig, history } = this;
     const { transcript, power } = this.options;

@@ -2,7 +2,8 @@
  * The duties of hooks, as functions of what was called, what was answered and what the books hold.
  *
  * Hooks with their own books and no `list` are judged by their responses alone. Retries of a `post` must give the same reference, and a
- * `post` after `release` must not be done. If a post fails and nothing shows whether its hold existed, both `reserve` and `post` are named.
+ * `post` after `release` must not be done, which `expectReleased` in `steps.ts` tries.
+ * If a post fails and nothing shows whether its hold existed, both `reserve` and `post` are named.
  */
 
 import { type Thrown, thrownText } from '../../../../io/thrown.ts';
@@ -109,6 +110,8 @@ function expectedFor(code: Code, hook: HookName): string {
       return '"done"';
     case 'hooks/done-without-effect':
       return hook === 'lookUp' ? '"absent"' : `"done" only with ${hook === 'reserve' ? 'a hold' : 'an effect'}`;
+    case 'hooks/unclear-as-not-now':
+      return '"unknown" or "done", since "not now" says that no hold was made or can still come';
     default:
       return '"unknown", since a request to the provider had failed';
   }
@@ -157,33 +160,47 @@ export function reasonFor({ hook, code, thrown }: Breach, events: readonly numbe
   );
 }
 
-function untruthOf(
-  { hook, order, outcome, sent }: Called,
-  before: Count,
-  after: Count,
-  mayLag: boolean,
-): Code | undefined {
+/** What is wrong with a response, given the books before and after its call. */
+function untruthOf(called: Called, before: Count, after: Count, mayLag: boolean): Code | undefined {
+  const { hook, order, outcome } = called;
   const { held = 0, posted = 0 } = after;
-  const isStruck = sent.some(({ fault }) => fault !== undefined && fault.delay === undefined);
-  const isOver = hook === 'reserve' && order.phase !== 'new' && order.phase !== 'held';
-  if (held > 1 || posted > 1 || (isOver && order.phase === 'posted' && held > 0)) return 'hooks/twice';
-  if (isOver && held > (before.held ?? 0) && (before.gone ?? 0) > 0) return 'hooks/revived';
+  const isLateReserve = hook === 'reserve' && order.phase !== 'new' && order.phase !== 'held';
+  if (held > 1 || posted > 1 || (isLateReserve && order.phase === 'posted' && held > 0)) return 'hooks/twice';
+  if (isLateReserve && held > (before.held ?? 0) && (before.gone ?? 0) > 0) return 'hooks/revived';
   /** Nobody listens to the answer of a reserve that comes after its post or release. */
-  if (isOver || outcome === 'unknown') return undefined;
+  if (isLateReserve || outcome === 'unknown') return undefined;
   if (hook === 'reserve' && posted > 0) return 'hooks/wrong-step';
-  if (outcome === 'not now') {
-    const hasActed =
-      held > (before.held ?? 0) || sent.some(({ fault, isWrite }) => isWrite && fault?.effect === 'late');
-    return hook === 'reserve' && hasActed ? 'hooks/unclear-as-not-now' : undefined;
+  if (outcome === 'not now') return untruthOfNotNow(called, before, after);
+  return untruthOfDefiniteResponse(called, before, after, mayLag);
+}
+
+/** "not now" from `reserve` says that it has made no hold, and that none is still on its way. */
+function untruthOfNotNow({ hook, sent }: Called, before: Count, after: Count): Code | undefined {
+  const hasHeld = (after.held ?? 0) > (before.held ?? 0);
+  const mayStillHold = sent.some(({ fault, isWrite }) => isWrite && fault?.effect === 'late');
+  return hook === 'reserve' && (hasHeld || mayStillHold) ? 'hooks/unclear-as-not-now' : undefined;
+}
+
+/** A false response gets another code if a request of its call had a fault, since the hook has then probably misread that. */
+function untruthOfDefiniteResponse(called: Called, before: Count, after: Count, mayLag: boolean): Code | undefined {
+  const { hook, order, outcome, sent } = called;
+  const hadFault = sent.some(({ fault }) => fault !== undefined && fault.delay === undefined);
+  if (hook === 'release') {
+    if ((after.held ?? 0) === 0) return undefined;
+    return hadFault ? 'hooks/unclear-as-done' : 'hooks/hold-left';
   }
-  if (hook === 'release') return held === 0 ? undefined : isStruck ? 'hooks/unclear-as-done' : 'hooks/hold-left';
-  const stands = hook === 'reserve' ? after.held : after.posted;
-  if (outcome === 'absent')
-    return !before.posted || mayLag ? undefined : isStruck ? 'hooks/failure-as-absent' : 'hooks/look-up-lags';
-  if (outcome === 'done')
-    return stands !== 0 ? undefined : isStruck ? 'hooks/unclear-as-done' : 'hooks/done-without-effect';
-  if (order.isDeclined === true && (stands ?? 0) === 0) return undefined;
-  return isStruck ? 'hooks/unclear-as-refusal' : 'hooks/refused-without-reason';
+  if (outcome === 'absent') {
+    if (!before.posted || mayLag) return undefined;
+    return hadFault ? 'hooks/failure-as-absent' : 'hooks/look-up-lags';
+  }
+  /** It is undefined if the books do not show it. */
+  const made = hook === 'reserve' ? after.held : after.posted;
+  if (outcome === 'done') {
+    if (made !== 0) return undefined;
+    return hadFault ? 'hooks/unclear-as-done' : 'hooks/done-without-effect';
+  }
+  if (order.isDeclined === true && (made ?? 0) === 0) return undefined;
+  return hadFault ? 'hooks/unclear-as-refusal' : 'hooks/refused-without-reason';
 }
 
 /**

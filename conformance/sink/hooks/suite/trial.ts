@@ -106,8 +106,8 @@ export class HooksTrial extends Trial {
     if (refusal !== undefined && !this.callsProvider) await this.endIfFundsAreUsedUp(refusal.called);
     for (const [index, { called, after }] of answered.entries()) {
       /** `not now` speaks only for the requests of its own call, and those of overlapping calls look alike. */
-      const isShared = all.some((other) => other !== called && other.order === called.order);
-      if (!isShared || called.outcome !== 'not now') this.judge(called, before[index] as Count, after);
+      const overlaps = all.some((other) => other !== called && other.order === called.order);
+      if (!overlaps || called.outcome !== 'not now') this.judge(called, before[index] as Count, after);
     }
     return all;
   }
@@ -146,7 +146,7 @@ export class HooksTrial extends Trial {
     });
   }
 
-  /** A violation ends the case. `failed`: the call or the order at which it was seen. */
+  /** A violation ends the case, by a failed check and an exception. `failed`: the call or the order at which it was seen. */
   report(found: Breach | undefined, failed?: Called | Order, mayBeLate = false): void {
     if (found === undefined) return;
     const breach = attributed(found, failed !== undefined && 'order' in failed ? failed.order : failed, this.suspect);

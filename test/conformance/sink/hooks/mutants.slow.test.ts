@@ -35,6 +35,16 @@ test('a post that changes the amount is blamed itself, also just after a release
   expect(blamedIn(result), text).toEqual(['post hooks/other-act']);
 });
 
+test('a reserve that holds and says "not now" is not told of a fault that never was', async () => {
+  const design: Design = (setting) => {
+    const hooks = new OnProvider(setting);
+    return Object.assign(hooks, { reserve: (call: HookCall) => hooks.hold(call).then(() => 'not now') });
+  };
+  const { result, text } = await testDesign(design, { cases: ['hooks-plain'] });
+  expect(blamedIn(result), text).toEqual(['reserve hooks/unclear-as-not-now']);
+  expect(text.replace(/\s+/g, ' ')).toContain('"not now" says that no hold was made');
+});
+
 describe('a module whose reverse sends nothing to the test provider', () => {
   const tested = (more: (right: OnProvider) => object) =>
     testDesign((setting) => Object.assign(new OnProvider(setting), more(new OnProvider(setting))), {

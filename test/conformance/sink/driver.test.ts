@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { SINK } from '../../../conformance/sink/role.ts';
+import { Trial } from '../../../conformance/sink/trial.ts';
+import { type CreateTarget, inProcessTarget } from '../../../harness/process/targets/in-process.ts';
+import { builtin } from '../wrapped.ts';
+
+test('the trace has a restart after each crash, also after one that hits the sink while it starts', async () => {
+  let readAtStart: object | undefined;
+  const create: CreateTarget = async (host) => {
+    const sink = await builtin(SINK)(host);
+    return {
+      async handle(method, params) {
+        if (method === 'initialize' && readAtStart !== undefined) await host.call('log.read', readAtStart);
+        return sink.handle(method, params);
+      },
+      close: () => sink.close?.(),
+    };
+  };
+  const target = inProcessTarget('reads at its start', create);
+  const trial = new Trial({ name: 'start', target, version: 'test', patienceMs: 5_000, dataDir: () => 'memory' });
+  const { driver } = trial;
+  try {
+    await trial.start();
+    const { compositeId, compositeDigest, children } = driver.issue();
+    const child = children[0] ?? expect.unreachable();
+    await driver.stage(child);
+    await driver.prepare(child);
+    readAtStart = { compositeId, compositeDigest };
+    driver.script('log.read', { kind: 'crash', at: 'call' });
+    await driver.crash();
+    await driver.startAgain();
+    const lives = trial.recorder.trace
+      .map(({ type }) => type)
+      .filter((type) => ['crashed', 'restarted'].includes(type));
+    expect(lives).toEqual(['crashed', 'restarted', 'crashed', 'restarted']);
+  } finally {
+    await trial.end();
+  }
+});
