@@ -18,11 +18,15 @@ export function formOfScripts(members: object, path = '.'): TestForm {
       folder,
       word.replace('{here}', () => here),
     );
-  const cwd = from(here, Object(members).cwd ?? '.');
-  const commands = [...leavesOf(members)]
+  const values = new Map(leavesOf(members));
+  /** A service may have a `cwd` beside its `run`. */
+  const cwdOf = (command: string): string =>
+    from(here, String(values.get(command.replace(/\w+$/, 'cwd')) ?? values.get('cwd') ?? '.'));
+  const commands = [...values]
     .filter(([name]) => COMMAND.test(name))
     .map(
-      ([name, text]) => [name, wordsOf(String(text).replace(/^(\w+:)+/, '')).map((word) => from(cwd, word))] as const,
+      ([name, text]) =>
+        [name, wordsOf(String(text).replace(/^(\w+:)+/, '')).map((word) => from(cwdOf(name), word))] as const,
     );
   /** Up to version 2, the command of a service stands in for a provider. Since then it is the program under test. */
   const servicesAreMocks = !(Object(members).version >= 3);

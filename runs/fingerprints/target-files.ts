@@ -55,29 +55,15 @@ export function filesOfTarget(target: string, start = ''): TargetFiles {
   }
 }
 
-/** A command of a file. `cwd` is the folder in which it runs, from that of the file. */
-export interface FileCommand {
-  readonly run: string;
-  readonly cwd?: string | undefined;
-}
-
-/** A file and the files of its commands. The build is known only if that of each of the `programs` is, whatever the `others` run. */
-export function filesOfFile(
-  path: string,
-  programs: readonly FileCommand[],
-  others: readonly FileCommand[],
-): TargetFiles {
-  const here = dirname(path);
-  const located = (folder: string, word: string): string =>
-    word.includes('{here}') ? join(here, word.replace('{here}', '.')) : isAbsolute(word) ? word : join(folder, word);
-  const filesOf = ({ run, cwd = '.' }: FileCommand): TargetFiles => {
-    const folder = located(here, cwd);
-    const words = wordsOf(run).map((word) => (isFile(located(folder, word)) ? located(folder, word) : word));
-    return filesOfCommand(words.map((word) => JSON.stringify(word)).join(' '));
+/** A file and its program. Its commands name their files from its folder, and the first of them runs the program. */
+export function filesOfFile(path: string, commands: readonly string[]): TargetFiles {
+  const fromHere = (word: string): string => {
+    const there = join(dirname(path), word.replace('{here}/', ''));
+    return !isAbsolute(word) && isFile(there) ? there : word;
   };
-  const ofPrograms = programs.map(filesOf);
-  const files = [...ofPrograms, ...others.map(filesOf)].flatMap((each) => each.files);
-  return { files: [...new Set([path, ...files])], isKnown: ofPrograms.every(({ isKnown }) => isKnown) };
+  const quoted = (command: string) => wordsOf(command).map((word) => JSON.stringify(fromHere(word)));
+  const found = commands.map((command) => filesOfCommand(quoted(command).join(' ')));
+  return { files: [...new Set([path, ...found.flatMap(({ files }) => files)])], isKnown: found[0]?.isKnown ?? true };
 }
 
 /** The words that are a file, also as in `--config=sink.json`, and what they mention. */
@@ -93,19 +79,20 @@ export function filesOfCommand(command: string): TargetFiles {
 }
 
 /** Python looks for `-m NAME` in the working directory first. If the module is there, its files stand for its name. */
-function withModuleFiles(words: readonly string[]): readonly string[] {
+export function withModuleFiles(words: readonly string[], folder = '.'): readonly string[] {
+  const isThere = (path: string): boolean => isFile(join(folder, path));
   const at = words.indexOf('-m');
   const [program = '', ...flags] = words.slice(0, at).filter((word) => !/^(?!PYTHONSAFEPATH)\w+=/.test(word));
   const isPlain = /(^|\/)(python|pypy)[\d.]*$/.test(program) && flags.every((flag) => /^-[uBO]+$/.test(flag));
   if (at === -1 || !isPlain) return words;
   const names = (words[at + 1] ?? '').split('.');
   const path = names.join('/');
-  const main = isFile(join(path, '__init__.py'))
+  const main = isThere(join(path, '__init__.py'))
     ? [join(path, '__main__.py')]
     : [`${path}.py`, join(path, '__main__.py')];
-  const file = main.find(isFile);
+  const file = main.find(isThere);
   if (file === undefined) return words;
-  const packages = names.map((_, last) => join(...names.slice(0, last + 1), '__init__.py')).filter(isFile);
+  const packages = names.map((_, last) => join(...names.slice(0, last + 1), '__init__.py')).filter(isThere);
   return [...words.slice(0, at), file, ...packages, ...words.slice(at + 2)];
 }
 
@@ -127,25 +114,27 @@ export function wordsOf(command: string): readonly string[] {
   );
 }
 
-/** The file that runs: the first word that is no option, no setting and no interpreter. */
-function programOf(words: readonly string[]): string | undefined {
+/** The file that runs: the first word that is no option, no setting and no interpreter. `pathOf` says where a word would lie. */
+export function programOf(words: readonly string[], pathOf = (word: string): string => word): string | undefined {
   for (let at = 0; at < words.length; at++) {
     const word = words[at] ?? '';
     if (STARTS_ELSEWHERE.test(word) || NO_FILE.test(word) || /[$`]/.test(word.replace(/^\w+=.*/s, '')))
       return undefined;
     if (CLASS_PATH.test(word)) {
-      const path = (words[at + 1] ?? '').split(':');
+      const path = (words[at + 1] ?? '').split(':').map(pathOf);
       return path.every(isFile) ? path[0] : undefined;
     }
     if (TAKES_A_VALUE.test(word)) at++;
-    else if (isFolder(word)) return undefined;
-    else if (isOwn(word) && !DATA.test(word) && !INSTALLED.test(word)) return word;
+    else if (isFolder(pathOf(word))) return undefined;
+    else if (isOwn(pathOf(word)) && isProgramFile(pathOf(word))) return pathOf(word);
   }
   return undefined;
 }
 
+export const isProgramFile = (path: string): boolean => !DATA.test(path) && !INSTALLED.test(path);
+
 /** An absolute path without an extension is a program of the machine, unless it lies below the working directory. */
-const isOwn = (word: string): boolean =>
+export const isOwn = (word: string): boolean =>
   !INTERPRETER.test(word) && isFile(word) && (/\.\w+$/.test(word) || !isAbsolute(word) || isBelow(relative('', word)));
 
 export const isBelow = (path: string): boolean =>
@@ -157,13 +146,13 @@ export function nameOfFile(path: string): string {
   return isBelow(inside) ? inside : path;
 }
 
-/** With the program files that these mention in an import, in quotes, or anywhere in a shell script; and so on. */
-export function withMentioned(files: readonly string[]): readonly string[] {
+/** With the program files that these mention in an import, in quotes, or anywhere in a shell script; and so on. They run in `cwd`. */
+export function withMentioned(files: readonly string[], cwd = '.'): readonly string[] {
   const all = new Set(files);
-  const roots = [...new Set([...files.map(dirname), '.', 'src', 'lib'])];
+  const roots = [...new Set([...files.map(dirname), cwd, join(cwd, 'src'), join(cwd, 'lib')])];
   for (const file of all) {
-    if (DATA.test(file) || INSTALLED.test(file)) continue;
-    for (const other of mentionedIn(file, roots)) if (all.size < MOST_MENTIONED) all.add(other);
+    if (!isProgramFile(file)) continue;
+    for (const other of mentionedIn(file, roots, cwd)) if (all.size < MOST_MENTIONED) all.add(other);
   }
   return [...all];
 }
@@ -176,7 +165,7 @@ const FROM_ROOTS = /\.(py|rb)$/;
 const IN_QUOTES = /'([^'\n]{1,200})'|"([^"\n]{1,200})"|`([^`\n]{1,200})`/g;
 
 /** `roots`: folders in which a program looks for its modules. */
-function mentionedIn(file: string, roots: readonly string[]): readonly string[] {
+function mentionedIn(file: string, roots: readonly string[], cwd: string): readonly string[] {
   const text = textOf(file);
   const places = isShell(file, text)
     ? [text]
@@ -187,7 +176,7 @@ function mentionedIn(file: string, roots: readonly string[]): readonly string[] 
   const words = new Set(
     places.flatMap((place) => [...(place.match(/[\w.@/-]+/g) ?? []), ...submodulesIn(place)]).map(fromParents),
   );
-  const others = isShell(file, text) ? ['.'] : FROM_ROOTS.test(file) ? roots : [];
+  const others = isShell(file, text) ? [cwd] : FROM_ROOTS.test(file) ? roots : [];
   const folders = [...new Set([dirname(file), ...others])];
   const packages = /\.[cm]?[jt]sx?$/.test(file) ? [...words].flatMap((word) => linkedPackage(word, dirname(file))) : [];
   const mentioned = folders.flatMap((folder) => {
@@ -247,7 +236,7 @@ function candidates(word: string, extension: string): readonly string[] {
 
 const stem = (path: string): string => /^[^./]*/.exec(path)?.[0] ?? '';
 
-function isShell(file: string, text = textOf(file)): boolean {
+export function isShell(file: string, text = textOf(file)): boolean {
   return /\.(ba|z)?sh$/.test(file) || /^#!.*\b(ba|da|z)?sh\b/.test(text);
 }
 

@@ -55,6 +55,7 @@ const LEFT_OUT: Readonly<Record<string, RegExp>> = {
     '(effects|books).*.atLeastOnce',
     '(database|redis).ignore',
     'serve.fresh',
+    'services.*.(fresh|ignore)',
   ),
   hooks: pathsLike(...REMARKS, 'without'),
   system: pathsLike(...REMARKS, 'parallel', 'limits', 'stores.*.calls'),

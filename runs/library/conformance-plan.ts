@@ -7,7 +7,7 @@ import type { Effort } from '../../properties/results/effort.ts';
 import type { ConformanceLevel } from '../../properties/results/result.ts';
 import type { RunHeader } from '../../reports/index.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
-import { filesOfCommand, filesOfFile, filesOfTarget, type TargetFiles } from '../fingerprints/target-files.ts';
+import { filesOfCommand, filesOfFile, filesOfTarget } from '../fingerprints/target-files.ts';
 import { orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, choiceFrom, filesOf, integerFrom, scheduleFrom } from '../inputs/documents.ts';
@@ -86,7 +86,7 @@ export function planned(
     );
   const file = name.startsWith('hooks:') ? role.file?.of(name) : undefined;
   const own = file
-    ? filesOfHooks(file.path, fileFrom(file.path, file.kind).commands ?? [])
+    ? filesOfFile(file.path, fileFrom(file.path, file.kind).commands ?? [])
     : filesOfTarget(name, options.startCmd);
   const files = [
     ...own.files,
@@ -168,10 +168,4 @@ function planOf(role: Role, target: string, digest: string | null, options: Conf
     ...(options.powerLoss === true && { powerLoss: true }),
     ...searchOf(role, options),
   };
-}
-
-/** Of the commands in a file of hooks, the first runs the program. */
-function filesOfHooks(path: string, runs: readonly string[]): TargetFiles {
-  const commands = runs.map((run) => ({ run }));
-  return filesOfFile(path, commands.slice(0, 1), commands.slice(1));
 }

@@ -4,11 +4,13 @@ import { dirname, resolve } from 'node:path';
 import { bySchema } from '../../model/files/document.ts';
 import { nearestText } from '../../model/nearest-name.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
+import type { TestForm } from '../../properties/results/test-form.ts';
 import { EXIT } from '../exit.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
 import { formOfScripts } from '../fingerprints/script-form.ts';
-import { filesOfFile, nameOfFile } from '../fingerprints/target-files.ts';
-import { formOfFile } from '../fingerprints/test-form.ts';
+import { filesOfService } from '../fingerprints/service-files.ts';
+import { filesOfFile, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
+import { formOfFile, shortDigest } from '../fingerprints/test-form.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, filesOf, integerFrom } from '../inputs/documents.ts';
@@ -90,7 +92,10 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   /** As it is written: what a client has sent may differ from run to run. */
   const { written = {} } = spec.client === undefined ? spec : fileFrom(path, EFFECTS.file);
   const run = openTest(
-    { ...header, test: { ...formOfFile(EFFECTS.name, written), ...formOfScripts(written, path) } },
+    {
+      ...header,
+      test: { ...formOfFile(EFFECTS.name, written), ...formOfScripts(written, path), ...formOfOrder(spec) },
+    },
     options,
     'the program is still the same',
   );
@@ -172,19 +177,24 @@ function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unkn
 
 const routesOf = (spec: EffectsSpec) => [...spec.effects, ...EFFECTS.flowPartsOf(spec)].flatMap(({ routes }) => routes);
 
-function commandsOf(spec: EffectsSpec): readonly string[] {
-  const { client, setup, recover, installed, ownServices } = spec;
-  const [first, ...further] = ownServices;
-  return [
-    first.run ?? '',
+/** Those that start no service. */
+function otherCommandsOf(spec: EffectsSpec): readonly string[] {
+  const { client, setup, recover, installed } = spec;
+  const commands = [
     client,
-    ...further.map(({ run }) => run),
     setup,
     recover,
     ...installed.map((each) => each.setup),
     ...routesOf(spec).map(({ run }) => run),
-  ].filter((command) => command !== undefined);
+  ];
+  return commands.filter((command) => command !== undefined);
 }
+
+/** The first of them starts the program, and is empty if that is running already. */
+const commandsOf = (spec: EffectsSpec): readonly string[] => [
+  ...spec.ownServices.map(({ run }) => run ?? ''),
+  ...otherCommandsOf(spec),
+];
 
 function concealingOf(spec: EffectsSpec): ReturnType<typeof concealing> {
   const { server } = spec;
@@ -205,18 +215,25 @@ function concealingOf(spec: EffectsSpec): ReturnType<typeof concealing> {
   );
 }
 
-/**
- * The file and the program's own files. The build of a system is known only if that of every service is. In a file of an older
- * version, the first command stands for the program, whose worker is taken to run the same code.
- */
+/** The file and the program's own files. */
 function buildOf(path: string, spec: EffectsSpec, sources: readonly string[]) {
-  const services = spec.ownServices.map(({ run = '', cwd = spec.cwd }) => ({ run, cwd }));
-  const programs = spec.isSystem ? services : services.slice(0, 1);
-  const others = commandsOf(spec).map((run) => ({ run, cwd: spec.cwd }));
-  const { files, isKnown } = filesOfFile(path, programs, others);
+  const { files, isKnown } = spec.isSystem ? filesOfSystem(path, spec) : filesOfFile(path, commandsOf(spec));
   const build = isKnown || sources.length > 0 ? 'files' : 'unknown';
   return { files: [...new Set([...files, ...sources])], build } as const;
 }
+
+/** The build of a system is known only if that of every service is. */
+function filesOfSystem(path: string, spec: EffectsSpec): TargetFiles {
+  const here = dirname(path);
+  const services = spec.ownServices.map(({ run = '', cwd = spec.cwd }) => filesOfService(run, here, cwd));
+  const others = otherCommandsOf(spec).map((run) => filesOfService(run, here, spec.cwd));
+  const files = [...services, ...others].flatMap((each) => each.files);
+  return { files: [path, ...files], isKnown: services.every(({ isKnown }) => isKnown) };
+}
+
+/** The order of a file's fields means nothing, except that the first service gets the requests or is the script. */
+const formOfOrder = ({ isSystem, ownServices: [first] }: EffectsSpec): TestForm =>
+  isSystem ? { 'the first service': shortDigest(first.name) } : {};
 
 interface Reach extends Partial<Pick<EffectsSpec, 'server'>> {
   readonly services: readonly Pick<EffectsSpec['services'][number], 'name' | 'upstream'>[];

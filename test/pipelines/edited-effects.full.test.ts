@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { readSpec } from '../../effects/reader/read.ts';
+import { changesOf } from '../../reports/policy/test-changes.ts';
 import { since } from '../../runs/fingerprints/asked-files.ts';
 import { runConformance } from '../../runs/library/conformance.ts';
 import { type EffectsOptions, testEffects } from '../../runs/library/effects.ts';
@@ -82,6 +83,27 @@ test('in a system, the code of every service is under test, in whatever folder i
   expect(before.record && since('before', before.record).changed).toEqual([join(path, 'back/main.mjs')]);
   expect((await run('node main.mjs')).record?.header.test).toEqual(before.record?.header.test);
   expect((await run('npm start')).record?.header.build).toBe('unknown');
+});
+
+test('in a system, another first service is another test, and fresh processes or an edited service are not', async () => {
+  const shop = { run: 'node main.mjs', cwd: 'shop-service', port: 'env:PORT' };
+  const admin = { run: 'node admin.mjs', port: 'env:PORT' };
+  mkdirSync(join(path, shop.cwd));
+  const formOf = async (services: object, code: string) => {
+    written('shop-service/main.mjs', code);
+    const file = {
+      format: 'composite-finality/effects',
+      version: 3,
+      services,
+      actions: { pay: { call: 'POST /pay/{order}' } },
+      books: { pay: { run: 'node shop-service/main.mjs books {order}' } },
+    };
+    written('order.effects.json', JSON.stringify(file));
+    return (await tested('order.effects.json', { signal: AbortSignal.abort() })).record?.header.test ?? {};
+  };
+  const before = await formOf({ shop, admin }, '// before');
+  expect(changesOf(before, await formOf({ admin, shop }, '// before'))).toEqual(['the first service has changed']);
+  expect(changesOf(before, await formOf({ shop: { ...shop, fresh: true }, admin }, '// after'))).toEqual([]);
 });
 
 test('the script of a probe is a part of the test', async () => {
