@@ -2,6 +2,7 @@
  * `npm run generate -- caught-hooks [PATTERN]` writes `caught-by.json` for the faulty hooks whose `BATCH/NAME` matches. A recorded case stays
  * while it catches the fault. Otherwise the case of the first run is tried, and then the default run until a case fails.
  */
+
 import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
 import {
   CAUGHT_BY,
@@ -10,6 +11,7 @@ import {
   hooksBlamedIn,
   testHooks,
 } from '../../test/conformance/sink/hooks/model-written-hooks.ts';
+import { matching } from '../matching.ts';
 
 /** The first case that fails, if the run blames a faulty hook first. */
 async function catchOf(hooks: Hooks, options: ConformanceOptions): Promise<string | undefined> {
@@ -26,7 +28,7 @@ async function caseThatCatches(hooks: Hooks): Promise<string | undefined> {
 }
 
 const [pattern = ''] = process.argv.slice(2);
-for (const hooks of FAULTY_HOOKS.filter(({ batch, name }) => `${batch}/${name}`.match(pattern))) {
+for (const hooks of matching(FAULTY_HOOKS, pattern)) {
   const id = await caseThatCatches(hooks);
   if (id === undefined) process.exitCode = 1;
   else CAUGHT_BY.write(hooks, id);

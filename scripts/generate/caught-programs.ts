@@ -12,7 +12,11 @@ const [name, ...wanted] = process.argv.slice(2);
 const batch = BATCHES.find((each) => each.name === name);
 if (batch === undefined) throw new Error(`name one of ${BATCHES.map((each) => each.name).join(', ')}`);
 
-for (const each of [...batch.right, ...batch.faulty]) {
+const programs = [...batch.right, ...batch.faulty];
+const unknown = wanted.find((name) => !programs.some(({ variant }) => variant === name));
+if (unknown !== undefined) throw new Error(`${batch.name} has no program "${unknown}"`);
+
+for (const each of programs) {
   const { variant } = each;
   if (wanted.length > 0 && !wanted.includes(variant)) continue;
   const isFirst = resultsOf(batch, 'first-run.json')[variant] === undefined;

@@ -33,4 +33,4 @@ writeFileSync(
   `${JSON.stringify(caught, null, 2)}\n`,
 );
 process.stdout.write(`missed: ${missed.join(', ') || 'none'}\n`);
-process.exit(0);
+process.exit(missed.length === 0 ? 0 : 1);

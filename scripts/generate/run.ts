@@ -9,7 +9,7 @@ const snapshotsOf = (...tests: readonly string[]): string => `vitest run ${tests
 
 const GENERATORS = new Map<string, string>([
   script('pages'),
-  ['findings', 'tsx bin/finality.ts findings > docs/generated/findings.md'],
+  script('findings'),
   ['mutations', 'tsx bin/finality.ts mutate --simulate --json | tsx scripts/generate/mutations.ts'],
   ['necessity', 'tsx bin/finality.ts mutate --json | tsx scripts/generate/necessity.ts'],
   ['faults', snapshotsOf('test/conformance/faults-page.test.ts', 'test/sims/authors/task-failures-page.test.ts')],

@@ -1,6 +1,6 @@
 /** `npm run generate -- surface COMMIT`, run on the code of that release, writes `COMMIT/surface.json`. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { COMMANDS } from '../../bin/options/command-list.ts';
 import { ROLES } from '../../runs/roles.ts';
 import { COMMAND } from '../../test/command.ts';
@@ -17,6 +17,8 @@ import {
 
 const [release] = process.argv.slice(2);
 if (release === undefined) throw new Error('name the commit of the release');
+const record = inRepository(`test/released/${release}/surface.json`);
+if (existsSync(record)) throw new Error(`${record} exists. What a release offered is never written again.`);
 
 const jsonIn = (path: string) => JSON.parse(readFileSync(inRepository(path), 'utf8'));
 const printed = (line: string): string =>
@@ -49,4 +51,4 @@ const surface: Surface = {
   results: keysOfResults(JSON.parse(printed('schema result')), JSON.parse(printed('schema recovery'))),
   printed: Object.fromEntries(Object.keys(earliest.printed).map((line) => [line, namesPrinted(printed(line))])),
 };
-writeFileSync(inRepository(`test/released/${release}/surface.json`), `${JSON.stringify(surface, null, 2)}\n`);
+writeFileSync(record, `${JSON.stringify(surface, null, 2)}\n`);

@@ -2,12 +2,14 @@
  * `npm run generate -- trial PATTERN` plays a default run with `--fail-fast` on the programs whose `ROLE/BATCH/NAME` matches. The
  * result goes to `caught-by.json`, and to `first-run.json` if that has none yet.
  */
+
 import { CAUGHT_BY, catchesIn, FIRST_RUN, PROGRAMS, played } from '../../test/conformance/programs.ts';
+import { matching } from '../matching.ts';
 
 const [pattern] = process.argv.slice(2);
 if (pattern === undefined) throw new Error('name the programs, such as saga/python-generators');
 
-for (const program of PROGRAMS.filter(({ batch, name }) => `${batch}/${name}`.match(pattern))) {
+for (const program of matching(PROGRAMS, pattern)) {
   const began = performance.now();
   const run = await played(program, { failFast: true });
   const catches = catchesIn(run);

@@ -22,3 +22,11 @@ it.each([
   expect(programs.length).toBeGreaterThan(10);
   expect(programs.filter((file) => !stderr.includes(`  ${file.replace('.ts', '')}\n`))).toEqual([]);
 });
+
+it.each([
+  [['surface', '178726fc'], 'is never written again'],
+  [['trial', 'saga/nothing'], 'matches no program'],
+])('npm run generate -- %s is refused', (args, message) => {
+  const { status, stderr } = npmRun('generate', '--', ...args);
+  expect([status, stderr]).toEqual([1, expect.stringContaining(message)]);
+});
