@@ -12,6 +12,14 @@ import { bookObject, effect, effectsFileSchema, listObject, server, service } fr
 export const INSTALLED_KINDS = ['postgres', 'mysql', 'redis', 'rabbitmq', 'nats'] as const;
 export type InstalledKind = (typeof INSTALLED_KINDS)[number];
 
+export const USUAL_PORTS: Readonly<Record<InstalledKind, number>> = {
+  postgres: 5432,
+  mysql: 3306,
+  redis: 6379,
+  rabbitmq: 5672,
+  nats: 4222,
+};
+
 /** The fields of version 2 that have become services, each with what to write in its place. */
 export const REPLACED_FIELDS = {
   run: 'a first service with "run" and without a port',

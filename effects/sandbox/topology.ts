@@ -8,7 +8,7 @@
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { instanceNamesOf, type OwnService, type Spec } from '../file/spec.ts';
-import type { InstalledKind } from '../file/system-schema.ts';
+import { USUAL_PORTS } from '../file/system-schema.ts';
 import { addressOfCallee, type HostsSetting, type OwnHost, openHosts, type Tenant } from './hosts.ts';
 import type { Network } from './network.ts';
 
@@ -28,13 +28,6 @@ export interface Entrance {
 
 type Accept = (socket: Socket) => void;
 
-const USUAL_PORTS: Readonly<Record<InstalledKind, number>> = {
-  postgres: 5432,
-  mysql: 3306,
-  redis: 6379,
-  rabbitmq: 5672,
-  nats: 4222,
-};
 /** For a service that leaves the choice to the harness. It is below those that Linux hands out. */
 const PORT_ON_OWN_HOST = 28_080;
 

@@ -112,8 +112,11 @@ function limitsOfPorts(spec: Spec, isContained: boolean): readonly Unseen[] {
   });
 }
 
-function limitsOfSystem({ ownServices, installed }: Spec): readonly Unseen[] {
-  const single = ownServices.filter(
+function limitsOfSystem(spec: Spec): readonly Unseen[] {
+  const { ownServices, installed } = spec;
+  /** An MCP server is the first service, and cannot have replicas. */
+  const replicable = spec.kind === 'mcp' ? ownServices.slice(1) : ownServices;
+  const single = replicable.filter(
     ({ kind, replicas, hasFaults, run }) => kind !== 'script' && run && hasFaults && replicas === 1,
   );
   const neverRestarted = installed.filter((each) => isBroker(each) && !each.has?.includes('restart'));

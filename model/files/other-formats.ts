@@ -61,7 +61,7 @@ const FORMATS: readonly Format[] = [
   [
     'the history of a Temporal or Cadence workflow',
     [key('eventId'), key('[a-z][A-Za-z]{1,60}EventAttributes')],
-    `To test the worker as it is, give it to finality test effects as "worker" (docs/guides/applications.md); finality learn -- COMMAND drafts such a file. To judge this one run: ${HISTORY}`,
+    `To test the worker as it is, give it to finality test effects as a service without a port (docs/guides/applications.md); finality learn -- COMMAND drafts such a file. To judge this one run: ${HISTORY}`,
   ],
   ['the history of an AWS Step Functions execution', [key('previousEventId|[a-z][A-Za-z]{1,60}EventDetails')], HISTORY],
   ['the history of a Durable Functions orchestration', [key('EventType'), /ExecutionStarted|TaskScheduled/], HISTORY],

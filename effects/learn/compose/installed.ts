@@ -1,7 +1,7 @@
 /** A container whose image is a server that the harness starts itself. */
 import { relative } from 'node:path';
 import { shellWord } from '../../../io/launch/shell.ts';
-import { INSTALLED_KINDS, type InstalledKind } from '../../file/system-schema.ts';
+import { INSTALLED_KINDS, type InstalledKind, USUAL_PORTS } from '../../file/system-schema.ts';
 import type { Container } from './container.ts';
 import { joined, piecesOf } from './interpolation.ts';
 import { filesIn } from './mounts.ts';
@@ -10,7 +10,6 @@ import type { DraftedService, Project } from './project.ts';
 import { wordsOf } from './words.ts';
 
 const INIT_FOLDER = '/docker-entrypoint-initdb.d';
-const USUAL_PORTS = { postgres: 5432, mysql: 3306, redis: 6379, rabbitmq: 5672, nats: 4222 } as const;
 const PORT_VARIABLE =
   /^(?:PGPORT|MYSQL_TCP_PORT|RABBITMQ_NODE_PORT(?:_NUMBER)?|(?:POSTGRESQL|MYSQL|MARIADB|REDIS|VALKEY|NATS_CLIENT)_PORT_NUMBER)$/;
 /** The image of a server is also used for its client, as in a job that runs `psql`. */
