@@ -4,6 +4,7 @@
  */
 import { isAbsolute, join, resolve } from 'node:path';
 import {
+  INTERPRETER,
   isFile,
   isOwn,
   isProgramFile,
@@ -21,6 +22,7 @@ const QUOTED = String.raw`\\.|'[^']*'|"(?:\\.|[^"\\])*"`;
 const ONE_COMMAND = new RegExp(`(?:${QUOTED}|(?!&&)[^;\\n])+(?:&&)?`, 'gs');
 /** A run changes the file to which it writes its output, so that is no part of the build. */
 const OUTPUT = new RegExp(`(${QUOTED})|\\d?>>?&?\\s*(?:${QUOTED}|[^\\s;&|])+`, 'gs');
+const ASSIGNMENT = /^\w+=/;
 const ALL_ARGUMENTS = /^\$\{?@\}?$/;
 /** A shell script may end by starting another one. After so many, the program counts as unknown. */
 const MAX_SCRIPTS = 4;
@@ -56,6 +58,12 @@ function filesOfList(commands: readonly (readonly string[])[], start: string, sc
   return { files: [...new Set(files)], isKnown: last.isKnown };
 }
 
+/** A file is run if it is the command itself, or follows an interpreter. For any other command it may be mere configuration. */
+function runsNextFile(wordsBefore: readonly string[]): boolean {
+  const command = wordsBefore.filter((word) => !ASSIGNMENT.test(word));
+  return command.length === 0 || command.some((word) => INTERPRETER.test(word));
+}
+
 function filesOfOne(written: readonly string[], folder: string, scriptsLeft: number): TargetFiles {
   const words = withModuleFiles(written[0] === 'exec' ? written.slice(1) : written, folder);
   const pathOf = (word: string): string => pathIn(folder, word);
@@ -65,6 +73,11 @@ function filesOfOne(written: readonly string[], folder: string, scriptsLeft: num
 
   const program = programOf(words, pathOf);
   if (program === undefined || !isFile(program)) return { files, isKnown: false };
+  const wordsBefore = words.slice(
+    0,
+    words.findIndex((word) => pathOf(word) === program),
+  );
+  if (!runsNextFile(wordsBefore)) return { files, isKnown: false };
   if (!isShell(program)) return { files, isKnown: true };
   if (scriptsLeft === 0) return { files, isKnown: false };
 

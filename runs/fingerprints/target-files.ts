@@ -13,7 +13,8 @@ export interface TargetFiles {
 }
 
 /** Programs that run another one, and differ from machine to machine. */
-const INTERPRETER = /(^|\/)(python|pypy|node|nodejs|java|ruby|perl|php|deno|bun|tsx|sh|bash|dash|zsh|env)[\d.]*$/;
+export const INTERPRETER =
+  /(^|\/)(python|pypy|node|nodejs|java|ruby|perl|php|deno|bun|tsx|sh|bash|dash|zsh|env)[\d.]*$/;
 /** Programs that start what no file of this machine shows. */
 const STARTS_ELSEWHERE =
   /(^|\/)(docker|podman|nerdctl|kubectl|ssh|make|gradlew?|mvnw?|npm|pnpm|yarn|cargo|go|dotnet|swift|bazel|sbt|mix)$/;

@@ -33,6 +33,8 @@ test.each([
   ['python3 app.py', ['svc/app.py']],
   ['python3 {here}/app.py', ['app.py']],
   ['cd .. && python3 app.py', ['app.py']],
+  ['MODE=test ./app.py', ['svc/app.py']],
+  ['poetry run python3 -u app.py', ['svc/app.py']],
   ['python3 -m app', ['svc/app.py']],
   ['python3 app.py --config=conf.json', ['svc/app.py', 'svc/conf.json']],
   ['python3 app.py >> server.log 2>&1', ['svc/app.py']],
@@ -47,6 +49,7 @@ test.each([
 test.each([
   '',
   'npm start',
+  'gunicorn --config migrate.py web:wsgi',
   'python3 absent.py',
   'python3 migrate.py && gunicorn web:wsgi',
   'python3 migrate.py; npm start',
