@@ -104,7 +104,7 @@ const term = z.strictObject({
 
 const sum = z.array(term).min(1).optional().describe('Terms whose sum must end as it began, in place of a query.');
 
-const systemFileSchema = effectsFileSchema
+export const systemFileSchema = effectsFileSchema
   .omit({ run: true, serve: true, mcp: true, worker: true, workers: true, database: true, redis: true, client: true })
   .extend({
     version: z.literal(3).describe('The version of this format. Write 3.'),

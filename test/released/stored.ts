@@ -13,6 +13,7 @@ export const VERSION_OF = {
   '9ba26207': '0.4.0',
   '54ba82cd': '0.5.0',
   '170d170e': '0.6.0',
+  '57b791fc': '0.7.0',
 } as const;
 export type Release = keyof typeof VERSION_OF;
 export const RELEASES = Object.keys(VERSION_OF) as readonly Release[];

@@ -63,7 +63,7 @@ describe.each(RELEASES)('what %s offered is still there', (release) => {
     );
     const imported =
       programs
-        .flatMap((text) => text.match(/^import \{[^}]*\}/gm) ?? [])
+        .flatMap((text) => text.match(/^import (?:type )?\{[^}]*\}/gm) ?? [])
         .join()
         .match(/\w+/g) ?? [];
     const names = Object.values(surface.exports)

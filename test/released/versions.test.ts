@@ -1,7 +1,7 @@
 /** A change of a format or a contract needs a new version of the package: add a row, and never edit a released one. */
 import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { effectsFileSchema } from '../../effects/file/schema.ts';
+import { systemFileSchema } from '../../effects/file/system-schema.ts';
 import { readDefinition } from '../../model/composite/draft-definition.ts';
 import { OPTIONAL_VERSION } from '../../model/format-version.ts';
 import { TRACE_VERSION } from '../../model/observation.ts';
@@ -57,7 +57,15 @@ const VERSIONS: Readonly<Record<string, Readonly<Record<string, number | string>
   '0.7.0': {
     events: 4,
     'task-failure': 2,
-    effects: 2,
+    effects: 3,
+    'contract of sink': '0.3',
+    'contract of saga': '0.2',
+    'contract of coordinator': '0.3',
+  },
+  '0.8.0': {
+    events: 4,
+    'task-failure': 2,
+    effects: 3,
     'contract of sink': '0.3',
     'contract of saga': '0.2',
     'contract of coordinator': '0.3',
@@ -77,7 +85,7 @@ function versionsInCode(): Readonly<Record<string, unknown>> {
   const all = Object.entries({
     ...Object.fromEntries(written),
     events: EVENTS_VERSION,
-    effects: Math.max(...effectsFileSchema.shape.version.values),
+    effects: systemFileSchema.shape.version.value,
     trace: TRACE_VERSION,
     policy: policySchema.shape.version.value,
     baseline: baselineSchema.shape.version.value,
