@@ -2,6 +2,7 @@
  * The machines of a draft file, closed to tables. What one of them sends, tells or starts becomes an event of the machine
  * that receives it, so a draft needs no list of its new messages and timers.
  */
+import { attested, causeOf } from '../machine/attested.ts';
 import { NameRefused } from '../machine/chart-names.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
 import { handledBy, handles } from '../machine/dead-handlers.ts';
@@ -26,6 +27,7 @@ import {
   type MachineKind,
   type OwnMachines,
 } from './machines.ts';
+import { OBSERVABLE } from './observable.ts';
 import { answering, narrated } from './own-log.ts';
 import { checkOutput, checkTags, tagsOf } from './own-outputs.ts';
 import { withObservedPromises } from './promise-status.ts';
@@ -84,6 +86,7 @@ class Closing {
   private readonly notes = new Set<string>();
   private readonly unchecked: string[] = [];
   private readonly timers = new Set<string>();
+  private readonly orders = new Set<string>();
 
   constructor(own: OwnCharts, surroundings: Surroundings) {
     this.surroundings = surroundings;
@@ -108,8 +111,21 @@ class Closing {
       }
     }
     for (const [name, table] of tables) within(name, () => this.check(name, table));
-    const played = new Map([...tables].map(([name, table]) => [name, asPlayed(kindOfChart(name), table)]));
+    const played = new Map(
+      [...tables].map(([name, table]) => [name, asPlayed(kindOfChart(name), this.attested(name, table))]),
+    );
     return { ...joined(played), timers: [...this.timers], notes: [...this.notes], unchecked: this.unchecked };
+  }
+
+  private attested(name: ChartName, written: ClosedMachine): ClosedMachine {
+    const kind = kindOfChart(name);
+    const given = BUILT[kind](this.surroundings.rules).alphabet;
+    const causes = written.alphabet.map((event) =>
+      causeOf(event, given, this.orders.has(event.type) && kind === 'leg'),
+    );
+    const { table, notes } = attested(written, OBSERVABLE[kind], causes);
+    for (const note of notes) this.notes.add(`machine "${name}": ${note}`);
+    return table;
   }
 
   private close(name: ChartName, role: RoleMachine): ClosedMachine {
@@ -137,6 +153,7 @@ class Closing {
         seen.add(key);
         for (const note of checkOutput(kind, event, output)) this.notes.add(`machine "${name}": ${note}`);
         if (output.type === 'arm') this.addTimer(name, output.timer);
+        if (output.type === 'tell') this.orders.add(output.order);
         if (output.type === 'tell' && output.order !== 'CRASH') this.addMessage('leg', { type: output.order });
         if (output.type !== 'send') continue;
         if (output.to !== undefined)

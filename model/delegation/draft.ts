@@ -10,6 +10,7 @@ import {
   type Task,
 } from './machines.ts';
 import { DELEGATION_MUTATIONS, type DelegationMutation } from './mutations.ts';
+import { BY_DELEGATOR, BY_ORGANIZATION, WRITE_OFFS, withCause } from './observable.ts';
 import { DELEGATION_RULES } from './rules.ts';
 
 export type DelegationDraft = DraftOf<typeof DELEGATION_RULES, DelegationMutation, DelegationMachineKind>;
@@ -26,8 +27,20 @@ export const GATE_FAMILY: Family<DelegationDraft, Task> = {
     leftOut: delegationLeftOutOf,
   }),
   parties: {
-    delegator: { sendsTo: 'organization', hasTimers: true },
-    organization: { sendsTo: 'delegator', hasTimers: true, byTheWorld: ['act'] },
+    delegator: {
+      sendsTo: 'organization',
+      hasTimers: true,
+      observable: BY_DELEGATOR,
+      outsideEvents: [...WRITE_OFFS, 'IDENTITY.revoked', 'RESTART'],
+      withCause,
+    },
+    organization: {
+      sendsTo: 'delegator',
+      hasTimers: true,
+      byTheWorld: ['act'],
+      observable: BY_ORGANIZATION,
+      outsideEvents: ['APPROVAL', 'DELEGATES.reverse', 'RESTART'],
+    },
   },
   given: (draft, task, machine) => givenForDelegation(draft, task, machine as DelegationMachineKind),
   needs: needsOfTask,

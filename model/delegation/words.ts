@@ -57,3 +57,6 @@ export interface Offer {
 /** GATE-02, 14: revoking such a task leaves no effects, so no evidence may be demanded. */
 export const isProvenInapplicable = ({ taskClass, hasSharedCoordinator }: Applicability): boolean =>
   taskClass === READ_ONLY_CLASS || hasSharedCoordinator;
+
+/** Timers that only repeat a request. All others of the delegator end the time that the organization had. */
+export const REPEATS: readonly string[] = ['retry', 'resend', 'redrive'];

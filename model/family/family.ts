@@ -1,7 +1,10 @@
 /** A family of drafts whose machines are built for an act: those of the delegation gate, or those of sagas. */
+
 import type { Parsed } from '../input.ts';
+import type { Cause, Observable } from '../machine/attested.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
 import type { RoleMachine } from '../machine/setup.ts';
+import type { Output } from '../outputs.ts';
 import type { RuleTable } from '../rule.ts';
 
 /** The machines that a file changes, as tables. They fit every act whose needs are among `fits`. */
@@ -37,13 +40,18 @@ export interface FamilyDraft {
 }
 
 /** How a machine is connected to the others. */
-interface Party {
+export interface Party {
   /** The machines that receive its messages and its orders. */
   readonly sendsTo?: string;
   readonly tells?: string;
   readonly hasTimers: boolean;
   /** The members that the world adds to a message on its way here, such as whether a call is refused. */
   readonly byTheWorld?: readonly string[];
+  readonly observable: Observable;
+  /** Its events that stand for a fact about the outside. Another machine may pass one on only if it gets that event itself. */
+  readonly outsideEvents: readonly string[];
+  /** Adds what the engine observes of a step to the outputs of an edited machine. */
+  readonly withCause?: (cause: Cause, outputs: readonly Output[]) => readonly Output[];
 }
 
 export interface Family<Draft extends FamilyDraft = FamilyDraft, Act = unknown> {

@@ -8,6 +8,7 @@ import type { AnyStateMachine } from 'xstate';
 import { outputsIn } from '../composite/open-part.ts';
 import { within } from '../composite/own-machines.ts';
 import { checkObservation, tagsOf } from '../composite/own-outputs.ts';
+import { attested, type Cause, causeOf } from '../machine/attested.ts';
 import { NameRefused } from '../machine/chart-names.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
 import { handledBy, handles } from '../machine/dead-handlers.ts';
@@ -18,7 +19,7 @@ import { refuseUnknownMark, type Unreachable } from '../machine/unreachable.ts';
 import { nearestText } from '../nearest-name.ts';
 import type { Output } from '../outputs.ts';
 import { prunedChart } from '../plain/pruned.ts';
-import type { Family, FamilyDraft, OwnMachines } from './family.ts';
+import type { Family, FamilyDraft, OwnMachines, Party } from './family.ts';
 
 /** An exploration keeps the timers, and the messages of a link, in the bits of one number. */
 const MOST_ADDED = 10;
@@ -69,12 +70,19 @@ export function ownMachinesFor(family: Family, draft: FamilyDraft, act: unknown,
         each,
         closed.rows.flatMap(([, , outputs]) => outputs),
       );
-      const rows = narrated(closed, each.given.alphabet.length);
-      machines[each.name] = { ...closed, rows, alphabet: [...each.alphabet], definition: prunedChart(each) };
+      machines[each.name] = { ...closed, alphabet: [...each.alphabet], definition: prunedChart(each) };
     }
   }
   for (const each of own) within(each.name, () => wiring.checkLooseEnds(each));
   const { timers, messages } = wiring;
+  for (const { name, given, alphabet } of own) {
+    const party = family.parties[name] as Party;
+    const isTold = Object.values(family.parties).some(({ tells }) => tells === name);
+    const causes = alphabet.map((event) => causeOf(event, given.alphabet, isTold && wiring.orders.has(event.type)));
+    const { table, notes } = attested(machines[name] as ClosedMachine, party.observable, causes);
+    for (const text of notes) redrawing.note(`machine "${name}": ${text}`);
+    machines[name] = { ...table, rows: narrated(table, given.alphabet.length, causes, party) };
+  }
   const started = all.flatMap(timersOf);
   const idle = Object.keys(draft.written?.durations ?? {}).find((name) => !started.includes(name));
   if (idle !== undefined)
@@ -82,15 +90,18 @@ export function ownMachinesFor(family: Family, draft: FamilyDraft, act: unknown,
   return { fits: family.needs(act), machines, timers, messages };
 }
 
-/**
- * A reaction to an added message or order begins by saying so, or a schedule would not show why it happened. So does one
- * that frees a budget without a word of its cause, which would otherwise be laid to the last timer.
- */
-function narrated({ rows, alphabet }: ClosedMachine, given: number): ClosedMachine['rows'] {
+/** A reaction to an added message or order begins by saying so, or a schedule would not show why it happened. */
+function narrated(
+  { rows }: ClosedMachine,
+  given: number,
+  causes: readonly Cause[],
+  { withCause }: Party,
+): ClosedMachine['rows'] {
   return rows.map(([row, next, outputs]) => {
-    const event = alphabet[row % alphabet.length] as EventObject;
-    const isUnexplained = outputs.find((each) => each.type === 'observe')?.observation.type === 'budget.released';
-    if ((row % alphabet.length < given && !isUnexplained) || event.type.startsWith(TIMER)) return [row, next, outputs];
+    const cause = causes[row % causes.length] as Cause;
+    const { event } = cause;
+    if (row % causes.length < given || event.type.startsWith(TIMER))
+      return [row, next, withCause?.(cause, outputs) ?? outputs];
     const observation = { type: 'stepped', step: 'message', text: `hears ${eventKey(event)}` } as const;
     return [row, next, [{ type: 'observe', observation }, ...outputs]];
   });
@@ -104,6 +115,7 @@ const timersOf = (role: RoleMachine): readonly string[] =>
 class Wiring {
   readonly timers: { readonly name: string; readonly of: string }[] = [];
   readonly messages: string[] = [];
+  readonly orders = new Set<string>();
   /** How many events the alphabets have gained. */
   added = 0;
   private readonly family: Family;
@@ -146,8 +158,8 @@ class Wiring {
     const [receiver, told] = [sendsTo, tells].map((name) => this.all.find((each) => each.name === name));
     /** Its notes are about the codes that the properties of composites read. */
     if (output.type === 'observe') checkObservation('engine', output.observation);
-    else if (output.type === 'send' && receiver !== undefined) this.deliver(output.message, receiver);
-    else if (output.type === 'tell' && told !== undefined) this.order(output.order, told);
+    else if (output.type === 'send' && receiver !== undefined) this.deliver(output.message, from, receiver);
+    else if (output.type === 'tell' && told !== undefined) this.order(output.order, from, told);
     else if (output.type === 'arm' && hasTimers && output.mode === 'start') this.start(from, output.timer);
     else if ((output.type === 'arm' || output.type === 'disarm') && hasTimers) this.used.push({ by: from, ...output });
     else {
@@ -166,7 +178,15 @@ class Wiring {
     this.timers.push({ name: timer, of: owner.name });
   }
 
-  private deliver(message: EventObject, to: Drawn): void {
+  /** The receiver could not tell such a message from the fact that it stands for. */
+  private refuseForged(type: string, from: Drawn, to: Drawn): void {
+    const getsIt = ({ name }: Drawn): boolean => (this.family.parties[name] as Party).outsideEvents.includes(type);
+    if (!getsIt(to) || getsIt(from)) return;
+    const reason = `it sends "${type}", which stands for something that happens outside the machines`;
+    throw new NameRefused(type, reason, `give the message another name, and add a handler for it to the ${to.name}`);
+  }
+
+  private deliver(message: EventObject, from: Drawn, to: Drawn): void {
     const { type } = Object(message) as EventObject;
     if (
       typeof type !== 'string' ||
@@ -176,6 +196,7 @@ class Wiring {
       const remedy = `give it a type that does not begin with ${TIMER}, and only text, numbers and booleans as fields`;
       throw new NameRefused(String(type), `${JSON.stringify(message)} is no message`, remedy);
     }
+    this.refuseForged(type, from, to);
     const { byTheWorld = [] } = this.family.parties[to.name] ?? {};
     const key = eventKey(message);
     const forms = to.given.alphabet
@@ -192,7 +213,9 @@ class Wiring {
   }
 
   /** An order with a dot goes to the step that is named after the dot, and any other to all steps. */
-  private order(order: string, to: Drawn): void {
+  private order(order: string, from: Drawn, to: Drawn): void {
+    this.refuseForged(order, from, to);
+    this.orders.add(order);
     const stepOf = (type: string) => (type.includes('.') ? [type.slice(type.indexOf('.') + 1)] : []);
     const steps = typesOf(to.given).flatMap(stepOf);
     const [step] = stepOf(order);

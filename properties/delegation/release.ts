@@ -2,9 +2,10 @@
  * GATE-RELEASE, GATE-TIMEOUT, GATE-SKIP: what may free the budget, judged by the delegator's own records without an
  * oracle.
  */
+
+import { OPEN_OBLIGATIONS, REPEATS } from '../../model/delegation/words.ts';
 import { defineProperty } from '../property.ts';
 import { isDone, mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter } from './owed.ts';
-import { REPEATS } from './steps.ts';
 
 interface Release {
   readonly owed: Owed;
@@ -15,6 +16,8 @@ interface Release {
    * accepts evidence.
    */
   readonly isAnswered: boolean;
+  /** A person has decided to write the compensation off. */
+  readonly isDecided: boolean;
 }
 
 const FINAL: readonly string[] = ['reversed', 'nothing'];
@@ -43,13 +46,17 @@ export const GATE_RELEASE = defineProperty<Release, null>({
   exercisedWhen: 'the budget of a running, revoked or failed task is freed',
   observes: [...OWED_TYPES, 'task.status', 'evidence.sent', 'budget.released'],
   monitor: ({ witness }) => ({
-    whole: { owed: NOTHING_OWED, hasEnded: false, isAnswered: false },
+    whole: { owed: NOTHING_OWED, hasEnded: false, isAnswered: false, isDecided: false },
     child: null,
     step(whole, child, observation) {
+      /** A write-off that nobody has decided settles nothing. A recorded trace may omit the decision. */
+      const isWrittenOff = observation.type === 'obligation' && observation.state === 'written_off';
+      if (isWrittenOff && witness === 'model' && !whole.isDecided) return { whole, child };
       const owed = owedAfter(whole.owed, observation, witness);
       const isFinal = observation.type === 'evidence.sent' && FINAL.includes(observation.says);
       const after = {
         owed,
+        isDecided: whole.isDecided || observation.type === 'writeoff.decided',
         hasEnded: whole.hasEnded || observation.type === 'task.status',
         isAnswered: witness === 'recorder' && (whole.isAnswered || isFinal) && observation.type !== 'evidence.received',
       };
@@ -91,10 +98,11 @@ export const GATE_TIMEOUT = defineProperty<Handling, null>({
     'evidence.received',
     'identity.revoked',
     'restarted',
+    'writeoff.decided',
     'obligation',
     'budget.released',
   ],
-  monitor: () => ({
+  monitor: ({ witness }) => ({
     whole: 'something else',
     child: null,
     step(whole, child, observation) {
@@ -102,11 +110,16 @@ export const GATE_TIMEOUT = defineProperty<Handling, null>({
         return !REPEATS.includes(observation.timer)
           ? { whole: 'a timeout', child, exercised: true }
           : { whole: 'something else', child };
-      /** Both may happen during the reaction to a timeout; only a write-off is a reaction of its own. */
-      const isBeside =
-        observation.role === 'organization' ||
-        (observation.type === 'obligation' && observation.state !== 'written_off');
-      if (isBeside) return { whole, child };
+      if (observation.role === 'organization') return { whole, child };
+      /** The engine says that a timer has caused this step. That may be the timer of a retry too. */
+      if (observation.type === 'stepped' && observation.step === 'timer')
+        return { whole: 'a timeout', child, exercised: true };
+      if (observation.type === 'obligation') {
+        const isClosed = !OPEN_OBLIGATIONS.includes(observation.state);
+        if (witness === 'model') return { whole, child, violated: isClosed && whole === 'a timeout' };
+        /** A recorded trace may omit the decision that has led to a write-off. */
+        return { whole: observation.state === 'written_off' ? 'something else' : whole, child };
+      }
       const violated = observation.type === 'budget.released' && whole === 'a timeout';
       return { whole: 'something else', child, violated };
     },

@@ -2,10 +2,8 @@
  * Registry steps of a delegation, in words and as arrows. One step is one party's reaction to one stimulus. Each
  * reaction begins with an observation of the stimulus, so counting these observations counts the steps.
  */
+import { REPEATS } from '../../model/delegation/words.ts';
 import type { Observation, ObservationOf, ObservationType } from '../../model/observation.ts';
-
-/** Timers that only repeat a request. All others of the delegator end the time that the organization had. */
-export const REPEATS: readonly string[] = ['retry', 'resend', 'redrive'];
 
 const OPENINGS: ReadonlySet<ObservationType> = new Set([
   'cancel.sent',

@@ -54,7 +54,7 @@ describe('GATE-RELEASE', () => {
   test.each<Row>([
     ['an acknowledgement of the reversal', [receives('reversed')]],
     ['a declaration that there was nothing to reverse', [receives('nothing')]],
-    ['a write-off', [becomes('written_off')]],
+    ['a write-off', [own({ type: 'writeoff.decided' }), becomes('written_off')]],
   ])('GATE-05, 21: The budget of a revoked task is freed by %s, which is an occasion of the rule.', (_, lines) => {
     expect(judged([GATED, REVOKES, ...lines, hears('canceled'), FREES])).toMatchObject({
       verdict: 'holds',
@@ -118,6 +118,17 @@ describe('GATE-TIMEOUT', () => {
     expect(judged([TIMEOUT, ...lines])).toMatchObject({ verdict: 'violated', at: lines.length + 3, exercised: 1 });
   });
 
+  test.each<Row>([
+    ['write the obligation off', [TIMEOUT, becomes('written_off')]],
+    ['discharge it', [TIMEOUT, becomes('discharged_by_declaration')]],
+    [
+      'free the budget, even if it is that of a retry',
+      [fires('retry'), own({ type: 'stepped', step: 'timer', text: '' })],
+    ],
+  ])('GATE-22: A timer must not %s.', (_, lines) => {
+    expect(judged(lines).verdict).toBe('violated');
+  });
+
   test('The timeout is the other half of the violation.', () => {
     expect(judged([TIMEOUT, becomes('compensation_unconfirmed')]).otherHalf).toBe(2);
   });
@@ -125,7 +136,7 @@ describe('GATE-TIMEOUT', () => {
   test.each<Row>([
     ['evidence', [receives('reversed')]],
     ['a status', [hears('canceled')]],
-    ['a write-off', [becomes('written_off')]],
+    ['a write-off', [own({ type: 'writeoff.decided' }), becomes('written_off')]],
     ['a restart', [own({ type: 'restarted' })]],
     ['a retry', [fires('retry')]],
   ])('A release that follows %s is not the doing of an earlier timeout.', (_, lines) => {
@@ -139,6 +150,17 @@ describe('GATE-TIMEOUT', () => {
     expect(judged(lines)).toMatchObject({ verdict: 'holds', exercised: 0 });
   });
 });
+
+test.each([GATE_RELEASE, GATE_TIMEOUT])(
+  '$id: only a recorded trace may omit who has decided a write-off.',
+  (property) => {
+    const lines = [GATED, REVOKES, hears('canceled'), fires('deadline'), becomes('written_off'), FREES];
+    expect([judgeOf(property)(lines).verdict, judgeOf(property)(lines, RECORDED).verdict]).toEqual([
+      'violated',
+      'holds',
+    ]);
+  },
+);
 
 describe('GATE-SKIP', () => {
   const judged = judgeOf(GATE_SKIP);

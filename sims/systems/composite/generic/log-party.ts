@@ -132,7 +132,7 @@ export class LogParty implements Behaviour<State> {
   private applies(state: State, event: EventObject): Applied {
     const reaction = this.steps.take(state.chart, event);
     let reply: Applied['reply'];
-    const outputs = (reaction?.outputs ?? []).flatMap((output) => {
+    const outputs = this.steps.attested(reaction?.outputs ?? [], event).flatMap((output) => {
       if (output.type === 'answer') reply = output.reply;
       if (output.type === 'later') reply = 'later';
       return output.type === 'observe' ? [says('log', output.observation)] : [];

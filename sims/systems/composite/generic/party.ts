@@ -145,7 +145,7 @@ export class CompositeParty implements Behaviour<State> {
     if (this.wiring.checksRetries) this.checkRetryOf(event, state.chart);
     if (reaction === null) return undefined;
     const crashes = Math.min(countsCrashes, state.crashes + Number(event.type === 'CRASH'));
-    const effective = effectiveOutputs(event.type, reaction.outputs);
+    const effective = effectiveOutputs(event.type, steps.attested(reaction.outputs, event, isOrder));
     const promise = kind === 'child' ? promiseStatusAfter(state.promise, effective) : state.promise;
     let after = this.tidied({ ...state, chart: reaction.target, crashes, promise });
     const outputs = [...first, ...effective.flatMap((output) => this.outputsOf(output, state, event))];

@@ -1,14 +1,18 @@
 /** The chart of a built-in role on the open engine: events may carry any data, so they are numbered as they come. */
 
+import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { messageText } from '../../../../model/composite/heard-events.ts';
-import type { MachineKind } from '../../../../model/composite/machines.ts';
+import { BUILT, type MachineKind } from '../../../../model/composite/machines.ts';
+import { OBSERVABLE } from '../../../../model/composite/observable.ts';
 import { checkOutput } from '../../../../model/composite/own-outputs.ts';
+import { causeOf, counts } from '../../../../model/machine/attested.ts';
 import { type ChartState, type ChartStates, type Reaction, statesOf } from '../../../../model/machine/chart-states.ts';
 import { handles } from '../../../../model/machine/dead-handlers.ts';
 import { type NewState, statesIn } from '../../../../model/machine/redraw.ts';
 import type { EventObject, RoleMachine } from '../../../../model/machine/setup.ts';
 import { placeOfKey } from '../../../../model/machine/statechart.ts';
 import { nearestText } from '../../../../model/nearest-name.ts';
+import type { Output } from '../../../../model/outputs.ts';
 import type { StateView } from '../../../../model/system/model.ts';
 import { anyOf } from '../../../../model/system/state-view.ts';
 
@@ -19,6 +23,7 @@ export class Steps {
   readonly initial: ChartState;
   private readonly kind: MachineKind;
   private readonly role: RoleMachine & { readonly alphabet: EventObject[] };
+  private readonly builtInEvents: readonly EventObject[];
   private readonly chart: ChartStates;
   private readonly numbers: Map<string, number>;
   private readonly checked = new WeakSet<Reaction>();
@@ -27,6 +32,7 @@ export class Steps {
 
   constructor(kind: MachineKind, role: RoleMachine) {
     this.kind = kind;
+    this.builtInEvents = BUILT[kind](REFERENCE.rules).alphabet;
     this.role = grown.get(role) ?? { ...role, alphabet: [...role.alphabet] };
     grown.set(role, this.role);
     this.chart = statesOf(this.role);
@@ -55,6 +61,12 @@ export class Steps {
     this.checked.add(reaction);
     for (const output of reaction.outputs) checkOutput(this.kind, event.type, output);
     return reaction;
+  }
+
+  /** The outputs of a reaction, without the observations that its event does not attest. */
+  attested(outputs: readonly Output[], event: EventObject, isOrder = false): readonly Output[] {
+    const cause = causeOf(event, this.builtInEvents, isOrder);
+    return outputs.filter((output) => counts(output, cause, OBSERVABLE[this.kind]));
   }
 
   /**

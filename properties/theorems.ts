@@ -1,0 +1,67 @@
+/** What the source of each family of drafts claims. An author who changes a rule on purpose wants these to survive. */
+import type { PropertyId } from './property.ts';
+
+export interface Theorem {
+  /** As a report calls it. */
+  readonly name: string;
+  readonly statement: string;
+  /** The property that checks it. */
+  readonly property: PropertyId;
+  /** It is claimed although the coordinator lies. */
+  readonly coordinator?: 'dishonest';
+}
+
+export const COMPOSITE_THEOREMS = {
+  atomicity: { name: 'Theorem 1', statement: 'no child posts while another has lost its reservation', property: 'T1' },
+  atomicityDespiteLies: {
+    name: 'Theorem 1, dishonest coordinator',
+    statement: 'the same holds whatever the coordinator sends or writes',
+    property: 'T1',
+    coordinator: 'dishonest',
+  },
+  noSplit: {
+    name: 'No split',
+    statement: 'once a child has posted, every other one can still post',
+    property: 'NoSplit',
+  },
+  closure: { name: 'Closure', statement: 'once the faults end, either all children post or none does', property: 'T2' },
+  noReleaseOnTimeout: {
+    name: 'No release on a timeout',
+    statement: 'a timer only asks the log, and the answer decides',
+    property: 'NO-TIMEOUT-RELEASE',
+  },
+} as const satisfies Record<string, Theorem>;
+
+export const TASK_THEOREMS = {
+  budgetIsKept: {
+    name: "The gate's rule",
+    statement: 'a canceled task keeps its budget until it is compensated or written off',
+    property: 'GATE-RELEASE',
+  },
+  noBudgetOnTimeout: {
+    name: 'No budget on a timeout',
+    statement: 'no timer frees the budget or settles the obligation',
+    property: 'GATE-TIMEOUT',
+  },
+  /** The two above go by the delegator's own record, so they survive if it accepts forged evidence. This one goes by the effects. */
+  noLeak: {
+    name: 'No leak',
+    statement: 'no budget is free while an effect of its canceled task is neither reversed nor written off',
+    property: 'GATE-LEAK',
+  },
+} as const satisfies Record<string, Theorem>;
+
+export const SAGA_THEOREMS = {
+  noLeak: {
+    name: 'No leak',
+    statement: 'a failed saga leaves no effect that its owner has not accepted',
+    property: 'SAGA-LEAK',
+  },
+  success: {
+    name: 'No false success',
+    statement: 'a saga succeeds only if its steps have taken effect',
+    property: 'SAGA-SUCCESS',
+  },
+  atMostOnce: { name: 'At most once', statement: 'no step is applied or reversed twice', property: 'SAGA-DOUBLE' },
+  closure: { name: 'Closure', statement: 'every saga is closed, or is handed to a person', property: 'SAGA-CLOSE' },
+} as const satisfies Record<string, Theorem>;

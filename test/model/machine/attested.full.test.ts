@@ -1,0 +1,50 @@
+/** An edit must not lose an observation of the machine that it starts from. */
+import { expect, test } from 'vitest';
+import { parseDraft } from '../../../model/composite/draft.ts';
+import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
+import { MUTATIONS } from '../../../model/composite/mutations.ts';
+import { OBSERVABLE } from '../../../model/composite/observable.ts';
+import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
+import { ANY_TASK } from '../../../model/delegation/machines.ts';
+import type { Family } from '../../../model/family/family.ts';
+import { attested, causeOf, type Observable } from '../../../model/machine/attested.ts';
+import type { RoleMachine } from '../../../model/machine/setup.ts';
+import { MachineTable } from '../../../model/machine/table.ts';
+import { SAGA_FAMILY } from '../../../model/saga/draft.ts';
+import { EVERY_KIND_OF_STEP } from '../../../sims/authors/family-settings.ts';
+
+function notesOn(role: RoleMachine, observable: Observable) {
+  const causes = role.alphabet.map((event) => causeOf(event, role.alphabet, false));
+  return attested(new MachineTable(role).closed(), observable, causes).notes;
+}
+
+const namesOf = (prefix: string, mutations: readonly { id: string }[]) => [
+  `${prefix}reference`,
+  `${prefix}published`,
+  ...mutations.map(({ id }) => `${prefix}reference+${id}`),
+];
+
+test.each([...namesOf('', MUTATIONS), 'reference+decision_trust=certificate+coordinator=rogue'])(
+  'every observation of %s counts',
+  (name) => {
+    const draft = parseDraft(name);
+    expect(draft.ok && MACHINES.flatMap((kind) => notesOn(BUILT[kind](draft.value.rules), OBSERVABLE[kind]))).toEqual(
+      [],
+    );
+  },
+);
+
+const TASK = { ...ANY_TASK, hasCancelAndCompensate: true, effects: { own: 1, approved: 1, byDelegates: 1 } };
+
+for (const [family, act] of [
+  [GATE_FAMILY, TASK],
+  [SAGA_FAMILY, EVERY_KIND_OF_STEP],
+] as [Family, unknown][])
+  test.each(namesOf(family.prefix, family.mutations))('every observation of %s counts', (name) => {
+    const draft = family.parse(name);
+    const parties = Object.entries(family.parties);
+    expect(
+      draft.ok &&
+        parties.flatMap(([machine, { observable }]) => notesOn(family.given(draft.value, act, machine), observable)),
+    ).toEqual([]);
+  });
