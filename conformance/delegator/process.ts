@@ -21,6 +21,8 @@ const POLL_MS = 2;
 export class DelegatorProcess {
   /** It was once started without trust in the organization. Obligations that it escalated then stay escalated, whatever is trusted later. */
   hasStartedWithoutTrust = false;
+  /** The first error with which it has responded to `clock.advance`. Time that the trace shows may then not have passed for it. */
+  clockError: string | undefined;
   private readonly session: Session;
   private readonly delegations: Delegations;
   private readonly clock: DelegatorClock;
@@ -75,7 +77,10 @@ export class DelegatorProcess {
     params: ParamsOf<DelegatorMethods, K>,
   ): Promise<'delivered' | 'interrupted'> {
     await this.ensureRunning();
-    const response = await this.unlessHeldUp(this.session.incarnations.ask(method, params));
+    const call = this.session.incarnations.ask(method, params, (arrived) => {
+      if (method === 'clock.advance' && arrived.kind === 'error') this.clockError ??= arrived.message;
+    });
+    const response = await this.unlessHeldUp(call);
     return response?.kind === 'crashed' ? 'interrupted' : 'delivered';
   }
 

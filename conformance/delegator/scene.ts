@@ -1,6 +1,6 @@
 /** Plays a case. Its assertions only look and wait: the monitors judge, and an assertion names the clause. */
 
-import { NotReached } from '../../io/could-not-run.ts';
+import { CouldNotRun, NotReached } from '../../io/could-not-run.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { type DelegatorCase, INSTEAD, type Sight, type Step } from './cases/case.ts';
 import type { Delegation } from './delegations.ts';
@@ -47,8 +47,11 @@ export function notApplicable(
 
 export async function play(each: DelegatorCase, trial: DelegatorTrial): Promise<void> {
   trial.driver.injector = each.drawn?.injector;
-  if (each.drawn !== undefined) return playDrawn(trial, each.drawn.steps);
-  return new Scene(trial, each, await trial.delegations.add(1, 0)).run();
+  if (each.drawn !== undefined) await playDrawn(trial, each.drawn.steps);
+  else await new Scene(trial, each, await trial.delegations.add(1, 0)).run();
+  const { clockError } = trial.driver.process;
+  if (clockError !== undefined && !trial.hasFailed)
+    throw new CouldNotRun('adapter', `clock.advance failed: ${clockError}`);
 }
 
 class Scene {

@@ -94,7 +94,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
   override async end(): Promise<void> {
     const { session, driver } = this;
     const { spare } = this.options;
-    const hasPassed = this.checks.length > 0 && !this.hasFailed;
+    const hasPassed = this.checks.length > 0 && !this.hasFailed && driver.process.clockError === undefined;
     if (this.phase.name === 'running') this.phase = { name: 'ended' };
     const isTrustIntact = session.isTrusted && !this.isDistrusted;
     const isIdle = !driver.process.hasOpenCalls && !this.isDown;

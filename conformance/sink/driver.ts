@@ -68,6 +68,8 @@ export class SinkDriver {
   private readonly context: DriverContext;
   /** What is staged, revoked or switched off at the sink. From that follows what its check of a handle must find. */
   private readonly broughtAbout = new BroughtAbout();
+  /** The children whose revocation a kill has interrupted. The sink may or may not have stored it. */
+  private readonly unconfirmedRevocations = new Set<IssuedChild>();
   /** It is made at the first start, since it needs the sink's id and algorithm. */
   private issuer: Issuer | undefined;
 
@@ -136,11 +138,19 @@ export class SinkDriver {
     await this.incarnations.dead();
   }
 
-  /** Starts the sink after a crash. An injected failure of its consume store does not outlive the process. */
-  startAgain(): Promise<SinkResult<'initialize'>> {
+  /**
+   * Starts the sink after a crash, and repeats the revocations that it has not confirmed, as an issuer would. An injected failure of its
+   * consume store does not outlive the process.
+   */
+  async startAgain(): Promise<SinkResult<'initialize'>> {
     this.witness.restarted();
     this.broughtAbout.setStore('up');
-    return this.start();
+    const sink = await this.start();
+    for (const child of this.unconfirmedRevocations) {
+      await this.revoke(child);
+      if (this.incarnations.isDown) return this.startAgain();
+    }
+    return sink;
   }
 
   /** Makes a call that is no step of a composite. The case judges the response. */
@@ -261,6 +271,11 @@ export class SinkDriver {
     const response = await this.call('sink.revoke', { handleId: child.handle.handleId });
     if (response.kind === 'error')
       throw new NotReached(`it claims revocation, and answers sink.revoke with an error: ${response.message}`);
+    if (response.kind === 'crashed') {
+      this.unconfirmedRevocations.add(child);
+      return;
+    }
+    this.unconfirmedRevocations.delete(child);
     this.broughtAbout.revoke(child);
     this.context.recorder.say(this.time.now(), 'engine', child, { type: 'revoked' });
   }

@@ -8,7 +8,7 @@ import { FORGERY_CASES } from './forgeries.ts';
 import { SCALE_CASES } from './scale.ts';
 import { TROUBLE_CASES } from './troubles.ts';
 
-export const SUITE_VERSION = '0.7';
+export const SUITE_VERSION = '0.8';
 export const CASES: readonly DelegatorCase[] = [
   ...END_CASES,
   ...TROUBLE_CASES,

@@ -37,3 +37,35 @@ test('the trace has a restart after each crash, also after one that hits the sin
     await trial.end();
   }
 });
+
+test('a revocation during which the sink is killed is repeated after the restart, since the sink need not have stored it', async () => {
+  let register: object = {};
+  const create: CreateTarget = async (host) => {
+    const sink = await builtin(SINK)(host);
+    return {
+      async handle(method, params) {
+        if (method === 'sink.revoke') await host.call('log.read', register);
+        return sink.handle(method, params);
+      },
+      close: () => sink.close?.(),
+    };
+  };
+  const target = inProcessTarget('reads before it revokes', create);
+  const trial = new Trial({ name: 'revoke', target, version: 'test', patienceMs: 5_000, dataDir: () => 'memory' });
+  const { driver } = trial;
+  try {
+    await trial.start();
+    const { compositeId, compositeDigest, children } = driver.issue();
+    const child = children[0] ?? expect.unreachable();
+    register = { compositeId, compositeDigest };
+    driver.script('log.read', { kind: 'crash', at: 'call' });
+    await driver.stage(child);
+    await driver.revoke(child);
+    await driver.startAgain();
+    expect(await driver.prepare(child)).toMatchObject({ result: { decision: 'REJECTED', reasonCode: 'EF-041' } });
+    expect(trial.recorder.trace.filter(({ type }) => type === 'revoked')).toHaveLength(1);
+    expect(trial.recorder.violations).toEqual([]);
+  } finally {
+    await trial.end();
+  }
+});
