@@ -25,6 +25,7 @@ import { ALL_PROPERTIES, isPropertyId, property } from '../../properties/registr
 import { usageError } from '../../runs/input-error.ts';
 import { ROLE_RULES } from '../../runs/role-rules.ts';
 import { ROLES } from '../../runs/roles.ts';
+import { NO_DEADLOCK } from '../../sims/generic-engine/deadlock-verdict.ts';
 import { print } from '../output/terminal.ts';
 
 interface Explanation {
@@ -35,7 +36,7 @@ interface Explanation {
 
 export function explainCommand(): Command {
   return new Command('explain')
-    .argument('<id>', 'id of a clause, assumption, ambiguity, mutation, control or property')
+    .argument('<id>', 'id of a clause, assumption, ambiguity, mutation, control, property or reason code')
     .option('--json', 'print as JSON')
     .addHelpText(
       'after',
@@ -124,7 +125,8 @@ export function explain(text: string): Explanation | undefined {
   }
   const assumed = (Object.keys(ASSUMPTIONS) as AssumptionId[]).find((each) => each.toUpperCase() === id);
   if (assumed !== undefined) return assumptionExplanation(assumed);
-  const row = clause(id);
+  if (id === NO_DEADLOCK.id) return { id, lines: [`${id}: ${NO_DEADLOCK.rule}`], data: { rule: NO_DEADLOCK.rule } };
+  const row = clause(id) ?? definitionOfCode(id);
   if (row !== undefined) return clauseExplanation(row);
   const tension = ambiguity(id);
   if (tension !== undefined) {
@@ -162,6 +164,10 @@ export function explain(text: string): Explanation | undefined {
     data: benign,
   };
 }
+
+/** The clause that defines a reason code such as EF-048 begins with that code. */
+const definitionOfCode = (code: string): Clause | undefined =>
+  CLAUSES.find(({ id, statement }) => id.startsWith('CEF-COD-') && statement.startsWith(`**${code}**`));
 
 const casesOf = ({ cases }: Role, id: string): readonly string[] =>
   cases.filter(({ clauses }) => clauses.includes(id)).map((each) => `${each.id}: ${each.title}`);

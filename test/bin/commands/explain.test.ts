@@ -24,3 +24,15 @@ test('no explanation has a working note', () => {
   const rows = [...CLAUSES, ...AMBIGUITIES, ...MUTATION_ROWS, ...CONTROLS];
   expect(rows.flatMap(({ id }) => note.exec(textOf(id))?.[0] ?? [])).toEqual([]);
 });
+
+test.each([
+  ['EF-023', 'act digest differs'],
+  ['EF-040', 'outside the composite'],
+  ['EF-041', 'no longer current'],
+  ['EF-047', 'PARTIAL_COMMIT'],
+  ['ef-048', 'DECISION_LOG_UNREACHABLE'],
+  ['EF-081', 'consume store unavailable'],
+  ['NO-DEADLOCK', 'no party still waits'],
+])('explains %s, which reports name', (id, meaning) => {
+  expect(explain(id)?.lines[0]).toContain(meaning);
+});
