@@ -62,8 +62,8 @@ export function registrySteps(trace: readonly Observation[]): readonly number[] 
         handling = { key, counted: true, restart: true };
         break;
       /**
-       * A coordinator tells all children at once, but a message that has not arrived yet might as well be sent later
-       * (ADR 0004).
+       * A coordinator tells all children at once, but a message that has not arrived yet might as well be sent later.
+       * So it counts only if it is received, or ends the schedule.
        */
       case 'decision.sent': {
         const about = `${observation.composite}\n${childOf(observation)}\n${observation.value}`;

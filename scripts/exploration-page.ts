@@ -34,7 +34,7 @@ export function explorationPage(): string {
     "## Differences from the registry's numbers",
     '',
     `Of ${longer} that are longer here, the registry's own schedule is played on our machines: they refuse it at the given step, or accept it`,
-    'and the property does not fail yet. How a sent decision is counted: [ADR 4](../explanation/adr/0004-a-decision-counts-once-received.md).',
+    'and the property does not fail yet. A decision that was sent counts as a step only if its child receives it, or if it ends the schedule.',
     '',
     ...EXPLORED_DIFFERENCES.map(difference),
     '',

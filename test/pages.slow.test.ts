@@ -30,11 +30,7 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
     '',
     'needs hooks and a decision log, and runs until it is stopped; test/kit/sidecar.slow.test.ts has both',
   ],
-  [
-    'docs/guides/operating.md',
-    '',
-    'needs the package and free ports; test/kit/operating.slow.test.ts runs it with both',
-  ],
+  ['docs/reference/test-system.md', '', "needs a system of the reader's own; test/conformance/system runs ours"],
   ['docs/guides/a2a.md', 'npm pkg', 'installs packages, which are there already'],
   ['docs/guides/a2a.md', 'finality doctor', 'needs an agent; the page also runs the same commands with one of ours'],
   [

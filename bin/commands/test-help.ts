@@ -8,7 +8,7 @@ Roles, and their pages in the package's folder docs:
   hooks        a sink that is four functions or an existing API behind the sink kit          hooks.md
   saga         a saga orchestrator or workflow engine, behind an adapter                     orchestrator-contract.md
   coordinator  a coordinator of two-phase commit, behind an adapter                          coordinator-contract.md
-  system       a coordinator, sinks and a log that run together, named in a file             guides/operating.md
+  system       a coordinator, sinks and a log that run together, named in a file             reference/test-system.md
   log          Redis, PostgreSQL, etcd, MySQL, NATS or SQLite as a decision log, by its URL  guides/logs.md
   agent        an A2A agent, by its URL                                                      guides/a2a.md
   delegator    a program that hands tasks to A2A agents, behind an adapter                   delegator-contract.md

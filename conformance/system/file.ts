@@ -1,4 +1,4 @@
-/** The system file: its schema, and what its parts must have in common. docs/guides/operating.md explains it. */
+/** The system file: its schema, and what its parts must have in common. docs/reference/test-system.md explains it. */
 import * as z from 'zod';
 import { missing } from '../../harness/process/targets/own-program.ts';
 import { actSchema } from '../../kit/contract/act.ts';

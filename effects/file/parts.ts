@@ -59,7 +59,7 @@ export const oneOrMore = <Item extends z.ZodType>(item: Item) => z.union([item, 
 export const sql = text
   .min(1)
   .optional()
-  .describe('A query to the `database`, in place of `call`. Its rows are its response.');
+  .describe('A query to a database, in place of `call`. Its rows are its response.');
 
 export const request = {
   call: call.optional().describe('The method and the path, as in `POST /payments`.'),

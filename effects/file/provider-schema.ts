@@ -173,7 +173,7 @@ export const PROVIDER_SERVICE = {
   has: z
     .array(z.enum(QUIRKS))
     .optional()
-    .describe('Those of the faults that only some providers have which this one has.'),
+    .describe('The optional faults to inject at this provider, such as `pending-fails`.'),
   replies: z
     .record(z.string(), reply)
     .optional()

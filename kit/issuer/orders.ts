@@ -1,4 +1,4 @@
-/** What the issuer is asked to approve. docs/guides/operating.md shows these descriptions. */
+/** What the issuer is asked to approve. docs/reference/sidecar.md shows these descriptions. */
 import * as z from 'zod';
 import { generationSchema, idSchema, nameSchema } from '../../model/composite/handle-format.ts';
 import { actSchema } from '../contract/act.ts';

@@ -19,7 +19,7 @@ it('the golden file is valid', () => {
   expect(problemsIn(GOLDEN)).toEqual([]);
 });
 
-it.each(['applications', 'services', 'xa-and-tcc'])('the files of the guide %s are valid, and of version 3', (page) => {
+it.each(['applications', 'services'])('the files of the guide %s are valid, and of version 3', (page) => {
   const blocks = textOf(`docs/guides/${page}.md`).matchAll(/```yaml\n(format:[^`]*)```/g);
   const shown = [...blocks].map(([, text = '']) => text);
   expect(shown.length).toBeGreaterThan(0);

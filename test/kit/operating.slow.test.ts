@@ -1,4 +1,5 @@
-/** docs/guides/operating.md as a reader runs it, on free ports. */
+/** examples/operating/README.md as a reader runs it, on free ports. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { freePort } from '../../io/free-port.ts';
 import { blocksOf, runBlocks } from '../page-commands.ts';
@@ -16,11 +17,11 @@ const installed = (file: string, source: string, names = '') =>
     export const { ${names} } = await import('${own(source)}');`,
   );
 
-/** The page's `test system` needs a system of the reader's own. test/conformance/system runs ours. */
-const blocks = blocksOf('docs/guides/operating.md').filter(({ text }) => !text.startsWith('finality doctor system'));
+const [copying, ...blocks] = blocksOf('examples/operating/README.md');
 
 test('the page leads from keys to a committed, an aborted and a compensated act', async () => {
   const ports = await Promise.all([0, 1, 2, 3].map(() => freePort()));
+  const withFreePorts = (text: string) => text.replace(/847(\d)/g, (_, last) => String(ports[last]));
   const { ran } = runBlocks([
     block('sh', `rm node_modules; mkdir -p ${PACKAGE}/dist/{bin,kit/issuer}; cp examples/../package.json ${PACKAGE}\n`),
     installed(
@@ -30,11 +31,13 @@ test('the page leads from keys to a committed, an aborted and a compensated act'
     ),
     installed('dist/bin/log-server.js', 'examples/coordinator/log-server.ts'),
     installed('dist/bin/coordinator.js', 'examples/coordinator/main.ts'),
+    block('sh', `ln -s "$PWD/examples" ${PACKAGE}\n${copying?.text}`),
+    block('js trips.mjs', withFreePorts(readFileSync(own('examples/operating/trips.mjs'), 'utf8'))),
     ...blocks.map((each) => ({
       ...each,
-      text: each.text.replace(/847(\d)/g, (_, last) => String(ports[last])),
+      text: withFreePorts(each.text),
     })),
   ]);
   expect(ran.map(({ code, output }) => [code, output.trimEnd()])).toEqual(ran.map(({ shown }) => [0, shown]));
-  expect(ran).toHaveLength(4);
+  expect(ran).toHaveLength(5);
 });

@@ -11,7 +11,7 @@ import type { Step } from './steps/player.ts';
 import type { Row } from './steps/row.ts';
 import { clausesOf, elsewhere, stageFor, WRONG, type Wrong } from './wrong-handles.ts';
 
-/** EF-041 at a sink is ours (ADR 3), so what it goes with is the clause about being current. */
+/** The draft has EF-041 only at the coordinator, so at a sink what it goes with is the clause about being current. */
 const CLAUSE_OF_CODE = {
   'EF-023': 'CEF-COD-01',
   'EF-040': 'CEF-COD-02',
