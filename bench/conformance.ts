@@ -154,7 +154,12 @@ async function sagasBetweenKills(): Promise<number> {
   return Math.round((1000 * runs) / ms);
 }
 
-const isWanted = (role: string): boolean => process.argv.length < 3 || process.argv.includes(role, 2);
+const named = process.argv.slice(2);
+const searched = ROLES.filter(({ generator }) => generator !== undefined).map(({ name }) => name);
+const unknown = named.find((name) => !searched.includes(name));
+if (unknown !== undefined) throw new Error(`"${unknown}" is no role with a search. Those are ${searched.join(', ')}.`);
+
+const isWanted = (role: string): boolean => named.length === 0 || named.includes(role);
 const folder = mkdtempSync(join(tmpdir(), 'finality-bench-'));
 try {
   const result = {

@@ -5,6 +5,7 @@
  * `prove --allow usual` and `prove` beside `verify`; `ewd840` has `verify` beside that of `--release FOLDER`; `fischer` has five
  * processes under `time`. `defaults` has `verify` beside Spin, each with its default reductions, and `liveness` a graph of ten
  * million states. With `--release FOLDER`, `symmetry`, `memory` and `examples` compare the two builds. Prints a line of JSON a row.
+ * `reference` has `verify` of the reference beside Spin on its exported Promela.
  * Each of our runs is a process of its own, so that nothing is warm; filling the tables is included, and of Spin only the
  * verifier's own run counts.
  */
@@ -114,6 +115,7 @@ type Figures = (runs: number, middle: typeof median, release?: string) => object
 
 /** These run the built command, which is built when they are imported. */
 const OF_COMMANDS: Readonly<Record<string, () => Promise<Figures>>> = {
+  reference: async () => (await import('./support/command-figures.ts')).referenceFigures,
   prove: async () => (await import('./support/command-figures.ts')).proofFigures,
   ewd840: async () => (await import('./support/command-figures.ts')).ewdFigures,
   defaults: async () => (await import('./support/system-figures.ts')).defaultsFigures,

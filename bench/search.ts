@@ -12,6 +12,7 @@ import { type CreateTarget, inProcessTarget } from '../harness/process/targets/i
 import { runSuite, type SuiteOptions } from '../harness/runner/suite.ts';
 import { pooled } from '../harness/search/pooled.ts';
 import { roleFrom, withTarget } from '../runs/library/target.ts';
+import { matching } from '../scripts/matching.ts';
 import { isLeftOut } from '../test/conformance/left-out.ts';
 import { BATCHES, variantOf } from '../test/conformance/model-written-programs.ts';
 import { PROGRAMS, targetOf } from '../test/conformance/programs.ts';
@@ -84,9 +85,7 @@ const FAULTS: readonly Fault[] = [
   })),
 ];
 
-const wanted = FAULTS.filter(({ batch, name }) => `${batch}/${name}`.match(positionals[0] ?? '')).filter(
-  (_, index) => index % Number(values.every) === 0,
-);
+const wanted = matching(FAULTS, positionals[0] ?? '').filter((_, index) => index % Number(values.every) === 0);
 const caught = await pooled(wanted, Number(values.jobs), async ({ batch, name, search }) => {
   const folder = mkdtempSync(join(tmpdir(), 'finality-bench-'));
   const found = await search(folder).finally(() => rmSync(folder, { recursive: true, force: true }));

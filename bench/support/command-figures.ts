@@ -1,8 +1,10 @@
 /** Rows of `npm run bench -- explore`: processor time and memory of whole commands, in alternating runs. */
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { folder } from '../../test/bin/folder.ts';
 import { COMMAND } from '../../test/command.ts';
+import { spinOnFile } from '../../test/sims/model-checker/models/spin.ts';
 
 const TELLS_USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`;
 
@@ -65,5 +67,33 @@ export function ewdFigures(runs: number, median: (all: readonly number[]) => num
     runs,
     processorSeconds: median(rounds.map(({ ours }) => ours)),
     ratio: median(rounds.map(({ ours, theirs }) => ours / theirs)),
+  };
+}
+
+/**
+ * The reference with two children under the usual faults. Our side is the whole command, with all monitors, closure and its reductions.
+ * Spin's side is its compiled verifier on our export, which has the monitor of Theorem 1 alone.
+ */
+export function referenceFigures(runs: number, median: (all: readonly number[]) => number): object {
+  const children = 2;
+  const bounds = `--children ${children} --allow usual`;
+  const { written, remove } = folder();
+  const exported = pathToFileURL(written('reference.pml', measured(`export promela ${bounds}`).out));
+  const rounds = Array.from({ length: runs }, () => ({
+    ours: measured(`verify ${bounds} --json`),
+    spin: spinOnFile(exported, children),
+  }));
+  remove();
+  return {
+    runs,
+    states: {
+      ours: JSON.parse(rounds[0]?.ours.out ?? '{}').states,
+      spin: rounds[0]?.spin.states,
+    },
+    processorSeconds: {
+      ours: median(rounds.map(({ ours }) => ours.seconds)),
+      spin: median(rounds.map(({ spin }) => spin.processorSeconds)),
+      ratio: median(rounds.map(({ ours, spin }) => ours.seconds / spin.processorSeconds)),
+    },
   };
 }
