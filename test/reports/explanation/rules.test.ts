@@ -21,7 +21,7 @@ describe.each([
   ['harms', HARMS],
   ['advice', ADVICE],
 ] as const)('the table of %s', (_, table: readonly Row[]) => {
-  test.each(RULES)('has a row without a condition for every rule of %s (see CONTRIBUTING.md)', (_name, ids) => {
+  test.each(RULES)('has a row without a condition for every rule of %s (see reports/README.md)', (_name, ids) => {
     const covered = new Set(table.flatMap(({ rules, codes }) => (codes === undefined ? rules : [])));
     expect([...new Set<string>(ids)].filter((id) => !covered.has(id))).toEqual([]);
   });
