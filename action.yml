@@ -19,12 +19,13 @@ inputs:
 runs:
   using: composite
   steps:
-    - name: Build
+    - name: Prepare
       id: build
       shell: bash
       env:
         FINALITY_HOME: ${{ github.action_path }}
         ARTIFACT: ${{ inputs.artifact }}
+        DIRECTORY: ${{ inputs.working-directory }}
         MATRIX_INDEX: ${{ strategy.job-index }}
       run: |
         # Two artifacts of a workflow may not share a name, and a job may use this action several times.
@@ -39,15 +40,10 @@ runs:
         if { [ "$ARTIFACT" != finality ] || [ "${MATRIX_INDEX:-0}" = 0 ]; } && mkdir "$bare" 2> /dev/null; then
           echo "bare=$ARTIFACT" >> "${GITHUB_OUTPUT:-/dev/null}"
         fi
-        # All entries of a matrix have the same GITHUB_JOB.
-        echo "FINALITY_MATRIX_INDEX=${MATRIX_INDEX:-0}" >> "${GITHUB_ENV:-/dev/null}"
-        cd "$FINALITY_HOME"
-        if [ ! -e dist/bin/finality.js ]; then
-          npm ci --no-audit --no-fund
-          npm run build
-        fi
+        cd "${DIRECTORY:-.}"
         mkdir -p "$RUNNER_TEMP/finality-bin"
-        printf '#!/bin/sh\nexec node "%s/dist/bin/finality.js" "$@"\n' "$FINALITY_HOME" > "$RUNNER_TEMP/finality-bin/finality"
+        printf '#!/bin/bash\nFINALITY_HOME=%q\nFINALITY_PROJECT=${FINALITY_PROJECT:-%q}\n' "$FINALITY_HOME" "$PWD" |
+          cat - "$FINALITY_HOME/scripts/action/finality.sh" > "$RUNNER_TEMP/finality-bin/finality"
         chmod +x "$RUNNER_TEMP/finality-bin/finality"
         echo "$RUNNER_TEMP/finality-bin" >> "$GITHUB_PATH"
     - name: Run
@@ -59,58 +55,34 @@ runs:
         FINALITY_POLICY: ${{ inputs.policy }}
         FINALITY_BASELINE: ${{ inputs.baseline }}
         PAGE: ${{ steps.build.outputs.artifact }}.html
-        # What the baseline accepts is no error, so the next lines annotate, not the commands themselves.
+        # What the baseline accepts is no error, so the gate annotates, and not the tests.
         FINALITY_CI: none
       run: |
         cd "${FINALITY_DIRECTORY:-.}"
         # Records of an earlier job may lie here on a runner that keeps its folders.
-        rm -rf .finality/runs .finality-*/runs
-        gated=""
-        if [ -n "$FINALITY_POLICY" ]; then gated=true; fi
-        lines=0
-        FINALITY_GATED="$gated" bash -e -o pipefail -c "$FINALITY_RUN" || lines=$?
+        rm -rf .finality/runs .finality/pending .finality-*/runs
+        touch "$RUNNER_TEMP/finality-began"
+        code=0
+        FINALITY_GATED="${FINALITY_POLICY:+true}" bash -e -o pipefail -c "$FINALITY_RUN" || code=$?
         shopt -s nullglob
         runs=(.finality/runs/*.events.ndjson .finality-*/runs/*.events.ndjson)
+        while IFS= read -r -d '' run; do runs+=("${run#./}"); done < <(find . \( -name node_modules -o -name .git \) -prune -o \
+          -path './*/.finality*/runs/*.events.ndjson' -newer "$RUNNER_TEMP/finality-began" -print0)
         # GitHub does not insist on required inputs: with `run` misspelt nothing would run, and nothing would fail.
         if [ "${#runs[@]}" -eq 0 ]; then
-          echo "::error title=composite-finality::no run was kept in .finality/runs, so nothing was judged (the lines of run ended with exit code $lines). A suite in a test runner needs the option store: true"
-          exit "$(( lines == 0 ? 2 : lines ))"
+          echo "::error title=composite-finality::no run was kept in .finality/runs, so nothing was judged (the lines of run ended with exit code $code). A suite in a test runner needs the option store: true"
+          exit "$(( code == 0 ? 2 : code ))"
         fi
-        code=$lines
-        if [ -n "$gated" ]; then
-          if [ "$lines" -ne 0 ]; then
-            echo "::error title=composite-finality::a line of run failed with exit code $lines, and the lines after it did not run"
-          fi
-          set -- --policy "$FINALITY_POLICY"
-          if [ -n "$FINALITY_BASELINE" ]; then set -- "$@" --baseline "$FINALITY_BASELINE"; fi
-          decision=0
-          finality gate "${runs[@]}" "$@" > "$RUNNER_TEMP/gate.txt" || decision=$?
-          if [ "$decision" -ne 0 ]; then code=$decision; fi
-          cat "$RUNNER_TEMP/gate.txt"
+        export FINALITY_PROJECT="$PWD/${runs[0]%/*}"
+        if [ -n "$FINALITY_POLICY" ]; then
+          [ "$code" -eq 0 ] || echo "::error title=composite-finality::a line of run failed with exit code $code, and the lines after it did not run"
+          finality --ci github gate "${runs[@]}" --policy "$FINALITY_POLICY" ${FINALITY_BASELINE:+--baseline "$FINALITY_BASELINE"} || code=$?
+        else
+          finality report "${runs[@]}" --format markdown >> "$GITHUB_STEP_SUMMARY"
+          [ "$code" -eq 0 ] || finality report "${runs[@]}" --format annotations
         fi
-        summarize_gate() {
-          if [ -n "$gated" ]; then { echo '```text'; cat "$RUNNER_TEMP/gate.txt"; echo '```'; echo; } >> "$GITHUB_STEP_SUMMARY"; fi
-        }
-        # The summary begins with what explains the verdict: the runs that fail the job, or else the gate.
-        failed=()
-        others=()
-        for run in "${runs[@]}"; do
-          if tail -n 1 "$run" | grep -q '"conclusion":"violated"'; then failed+=("$run"); else others+=("$run"); fi
-        done
-        runs=("${failed[@]}" "${others[@]}")
-        if [ "$code" -ne 0 ] && [ "${#failed[@]}" -gt 0 ]; then gate_is=last; else gate_is=first; summarize_gate; fi
-        finality report "${runs[@]}" --format markdown >> "$GITHUB_STEP_SUMMARY"
-        shown=""
-        for run in "${runs[@]}"; do
-          page="${run%.events.ndjson}.html"
-          finality report "$run" --format html --output "$page"
-          found=$(finality report "$run" --format annotations)
-          if [ "$code" -ne 0 ]; then echo "$found"; fi
-          # The summary links one page: of the first run that fails, otherwise of the last run.
-          if [ -z "$shown" ]; then cp "$page" "$RUNNER_TEMP/$PAGE"; fi
-          case "$found" in *::error*) shown=true ;; esac
-        done
-        if [ "$gate_is" = last ]; then echo >> "$GITHUB_STEP_SUMMARY"; summarize_gate; fi
+        for run in "${runs[@]}"; do finality report "$run" --format html --output "${run%.events.ndjson}.html"; done
+        finality report "${runs[@]}" --format html --output "$RUNNER_TEMP/$PAGE"
         echo "page=$RUNNER_TEMP/$PAGE" >> "${GITHUB_OUTPUT:-/dev/null}"
         exit "$code"
     # No upload decides the verdict: GitHub Enterprise Server has none of these versions of upload-artifact.

@@ -8,6 +8,8 @@ export { oneLine } from './characters.ts';
 export type { Check } from './check.ts';
 export { checksOf } from './checks.ts';
 export { quoted, withOptions } from './evidence.ts';
+export { errorAnnotation } from './formats/annotations.ts';
+export { decisionAnnotations, decisionMarkdown } from './formats/decision.ts';
 export { formatted, RUN_FORMATS, type RunFormat } from './formats/index.ts';
 export { formattedTogether } from './formats/several.ts';
 export * from './html/index.ts';

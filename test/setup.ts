@@ -9,3 +9,7 @@ keepCertificatesForNpm();
 
 /** Programs of several modules are started thousands of times, and compiling them takes half of each start. */
 delete process.env.PYTHONDONTWRITEBYTECODE;
+
+/** Tests have repositories of their own, and must not leave their failures to each other's gates. */
+delete process.env.GITHUB_WORKSPACE;
+delete process.env.CI_PROJECT_DIR;

@@ -1,6 +1,4 @@
 /** `finality gate RUN… --policy FILE`: whether what was run is enough and holds, with every reason. */
-import { hostname } from 'node:os';
-import { dirname, isAbsolute, resolve } from 'node:path';
 import { Command } from 'commander';
 import {
   baselineSchema,
@@ -9,10 +7,7 @@ import {
   decisionJson,
   decisionText,
   EMPTY_BASELINE,
-  type GivenRun,
-  isOfTheSame,
-  isSameJob,
-  type Job,
+  isMerged,
   type NamedRecord,
   policyOf,
   policySchema,
@@ -21,13 +16,12 @@ import {
 } from '../../reports/index.ts';
 import { withBugs } from '../../reports/policy/known-bugs.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
-import { otherFilesOf, since } from '../../runs/fingerprints/asked-files.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
 import { jsonFrom } from '../../runs/inputs/documents.ts';
-import { currentJob } from '../../runs/store/job.ts';
+import { GivenRuns } from '../../runs/store/given-runs.ts';
 import { refuseForeign, writeOrRefuse } from '../../runs/store/results.ts';
-import { envelopeOf, readRun, runsFrom } from '../../runs/store/run-file.ts';
-import { RUNS, runsKept } from '../../runs/store/run-folders.ts';
+import { runsFrom } from '../../runs/store/run-file.ts';
+import { tellCiOfDecision, tellCiOfError } from '../output/ci.ts';
 import { note, paint, print } from '../output/terminal.ts';
 
 interface GateOptions {
@@ -40,6 +34,7 @@ interface GateOptions {
   readonly expires?: string;
   readonly today?: string;
   readonly dryRun?: boolean;
+  readonly summary?: string;
   readonly json?: boolean;
 }
 
@@ -50,6 +45,7 @@ export function gateCommand(): Command {
     .option('--write-policy <file>', 'write a policy that asks for exactly these runs, and judge nothing')
     .option('--dry-run', 'say what would be decided or written, write nothing, and exit 0')
     .option('--json', 'print the decision as JSON')
+    .option('--summary <file>', 'write the decision and the runs as Markdown')
     .optionsGroup('Known failures:')
     .option('--baseline <file>', 'violations that are accepted, each with a reason, an owner and a last day')
     .option('--update-baseline', "add today's violations to the baseline, and remove what holds again")
@@ -62,12 +58,13 @@ export function gateCommand(): Command {
       `
 The answer is no if
   - a required check is violated, and the baseline does not accept it;
-  - a run that the policy asks for is missing, was killed or refused, or is of another job, build or release;
+  - a run that the policy asks for is missing, was killed or refused, or is of other code or another release;
+  - a test in any folder has left a failure to this gate, under FINALITY_GATED=true;
   - something required was not exercised or not judged, or is no longer required;
   - a run is weaker than the policy asks for: less depth, more faults left out, other limits, fewer schedules run;
   - an entry of the baseline has expired, or its check holds again.
 
-Only a run of a changed build takes a failure back; a repeat does not. If your CI system is not recognized, give each
+Only the same test of changed code takes a failure back; a repeat does not. If your CI system is not recognized, give each
 pipeline a FINALITY_JOB of its own. docs/guides/ci.md has complete examples.
 
 Exit codes: 0 yes; 1 no; 2 no, because something is missing; 64 usage; 65 unreadable.
@@ -83,50 +80,20 @@ Accept a failure for some time:
     --reason "the bank cannot release yet" --owner payments --expires 2027-03-31`,
     )
     .action((runs: readonly string[], options: GateOptions) => {
-      process.exitCode = gate(
-        runsFrom(runs).map((run) => asGiven(run, options)),
-        options,
-      );
+      try {
+        process.exitCode = gate(new GivenRuns(runsFrom(runs), options.writePolicy ?? options.policy ?? ''), options);
+      } catch (error) {
+        if (error instanceof InputError) tellCiOfError('The CI gate cannot decide', error);
+        throw error;
+      }
     });
 }
 
-function asGiven({ path, record }: NamedRecord, { policy, writePolicy }: GateOptions): GivenRun {
-  const { changed, absent, otherRelease } = since(path, record);
-  const run = { path, record, otherRelease, otherFiles: otherFilesOf(record, dirname(writePolicy ?? policy ?? '')) };
-  /** In a job the files may be gone because it cleaned up. Otherwise, where the run was on this machine, its build was removed. */
-  const isRemoved = record.header.job === null && isFromHere(path);
-  return { ...run, changed: isRemoved ? [...changed, ...absent] : changed, absent: isRemoved ? [] : absent };
-}
-
-const isFromHere = (path: string): boolean =>
-  runsKept().some((kept) => resolve(kept) === resolve(path)) && envelopeOf(path)?.host === hostname();
-
-/**
- * Records that were not handed in and speak against one that was: a run of the same that did not hold, or a command that was refused. Without
- * them `latest`, or a file that `--events` wrote twice, would hide what the run before it found.
- */
-function withObjections(given: readonly GivenRun[], job: Job | null, options: GateOptions): readonly GivenRun[] {
-  const paths = new Set(given.map(({ path }) => resolve(path)));
-  const others = runsKept().flatMap((path): readonly GivenRun[] => {
-    const read = paths.has(resolve(path)) ? undefined : readRun(path);
-    return read?.ok === true ? [asGiven({ path, record: read.value }, options)] : [];
-  });
-  const objections = others.filter(({ path, record }) => {
-    /** A job that begins with `rm -rf .finality` leaves what earlier ones kept in the system's folder for temporary files. */
-    if (isAbsolute(path) && !isSameJob(record.header.job, job)) return false;
-    return (
-      record.header.kind === 'command' ||
-      !path.startsWith(RUNS) ||
-      (record.end?.conclusion !== 'held' && given.some((run) => isOfTheSame(record, run.record)))
-    );
-  });
-  return [...given, ...objections];
-}
-
-function gate(runs: readonly GivenRun[], options: GateOptions): number {
+function gate(given: GivenRuns, options: GateOptions): number {
+  const { named: runs, job } = given;
   const { writePolicy, dryRun = false } = options;
+  refuseForeign(options);
   if (writePolicy !== undefined) {
-    refuseForeign({ writePolicy });
     const judging = runs.filter(({ record: { header } }) => header.kind !== 'command');
     refuseUnfinished(judging);
     for (const run of judging) {
@@ -150,15 +117,19 @@ function gate(runs: readonly GivenRun[], options: GateOptions): number {
       'a gate needs --policy, because only a policy shows what did not run; --write-policy FILE makes one from these runs',
     );
   const policy = jsonFrom(options.policy, policySchema);
-  const job = currentJob();
   const baseline = baselineFrom(
     options,
     runs.filter((run) => standingOf(run, job).kind !== 'outdated' && run.otherRelease === undefined),
   );
   const today = dayFrom('--today', options.today ?? new Date().toISOString().slice(0, 10));
-  const decision = decided(policy, baseline, withObjections(runs, job, options), today, job);
+  const all = given.all(today);
+  const decision = decided(policy, baseline, all, today, job);
   print(options.json === true ? decisionJson(decision) : decisionText(decision, paint()));
-  return dryRun ? 0 : exitCodeOfDecision(decision);
+  if (dryRun) return 0;
+  const judged = all.filter((run) => !isMerged(run, all) && decision.reasons.some((reason) => reason.run === run.path));
+  tellCiOfDecision(decision, judged, options.summary);
+  given.settle(decision);
+  return exitCodeOfDecision(decision);
 }
 
 /** Of a run that was killed a policy would ask for nothing, and be content with anything. */

@@ -56,5 +56,7 @@ export const effectsPlanSchema = z.strictObject({
   seed: text,
   /** The saved failures that are replayed in place of a search; null for a search. */
   only: z.array(savedFailureSchema).max(10_000).nullable(),
+  /** The saved failures that are replayed before the search. */
+  corpus: z.array(savedFailureSchema).max(10_000).optional(),
 });
 export type EffectsPlan = z.infer<typeof effectsPlanSchema>;

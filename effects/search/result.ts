@@ -48,8 +48,14 @@ interface Searched {
   readonly blocker: CheckVerdict | undefined;
 }
 
-/** `whyNoPower`: why `--power-loss` cannot run here. */
-export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, whyNoPower?: string): EffectsResult {
+/** `whyNoPower`: why `--power-loss` cannot run here. `replayed`: the result of the plan's corpus. */
+export function resultOf(
+  plan: EffectsPlan,
+  tree: TreeResult<Run>,
+  stop: Stop,
+  whyNoPower?: string,
+  replayed?: EffectsResult,
+): EffectsResult {
   const { levels, failures } = tree;
   const nodes = levels.flatMap((level) => level.nodes);
   /** A replay of saved failures runs too little to say that a name never occurs, or that a call never gets a fault. */
@@ -69,9 +75,16 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
   const unchecked = plan.lacksCheck === true && root !== undefined ? notJudged(whatToCheck(root)) : undefined;
   const blocker = incomplete ?? unchecked ?? misnamed ?? unclocked;
 
-  const ruleCases = ruleCasesOf(tree, { plan, nodes, missed, gaps, blocker });
+  const replayedCases = replayed?.result.cases ?? [];
+  const failedOnlyInCorpus = replayedCases.filter(
+    ({ id, verdict }) => verdict.verdict === 'failed' && !failures.some(({ label }) => label === id),
+  );
+  const isOfCorpus = (id: string): boolean => failedOnlyInCorpus.some((each) => each.id === id);
+  const searchedCases = ruleCasesOf(tree, { plan, nodes, missed, gaps, blocker });
+  const ruleCases = [...failedOnlyInCorpus, ...searchedCases.filter(({ id }) => !isOfCorpus(id))];
   const rows = ruleCases.map(({ id, title, hint }) => ({ id, title, hint, clauses: [parseCaseId(id).rule] }));
-  const isFullPass = failures.length === 0 && blocker === undefined && !gaps.some(({ whyNotJudged }) => whyNotJudged);
+  const hasFailure = failures.length > 0 || failedOnlyInCorpus.length > 0;
+  const isFullPass = !hasFailure && blocker === undefined && !gaps.some(({ whyNotJudged }) => whyNotJudged);
   const power = plan.powerLoss === true ? powerCoverageOf(nodes, whyNoPower) : undefined;
   const options = [
     ...(plan.isContained ? [] : ['--no-contain --yes-sandbox']),
@@ -98,6 +111,7 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
     clauses: clausesOf(rows, ruleCases, (id) => ({ level: 'MUST', statement: RULE[id as RuleId].statement })),
     cases: [
       ...ruleCases,
+      ...replayedCases.filter(({ id }) => id === 'replay'),
       ...levels.map((level, index) => levelCase(level, levelVerdicts[index], nodes, isReplay)),
       ...(unclocked === undefined ? [] : [plainCase('clock', 'Time passes for every process.', unclocked)]),
       ...(power === undefined ? [] : [power.result]),
@@ -117,7 +131,8 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
       notSeen: notSeen.map((line) => ({ ...line, isGeneral: isGeneral(line) })),
     },
   };
-  return { result, schedules: savedFailuresOf(tree, plan) };
+  const ofCorpus = replayed?.schedules.filter(({ schedule }) => schedule.breaks.some(isOfCorpus)) ?? [];
+  return { result, schedules: [...ofCorpus, ...savedFailuresOf(tree, plan)] };
 }
 
 function powerCoverageOf(nodes: readonly Node<Run>[], whyNot: string | undefined): PowerCoverage {

@@ -136,7 +136,28 @@ class Progress {
 /** The command has 5 s after SIGTERM. What is not cleared up in this time goes on beside the report, or is left to the janitor. */
 const CLEARING_MS = 2_000;
 
+/** The plan that replays the corpus of a search, if that has one. */
+function replayOf({ corpus, ...plan }: EffectsPlan): EffectsPlan | undefined {
+  const needsPowerLoss = corpus?.some(({ options }) => options !== undefined) === true;
+  return corpus && { ...plan, only: corpus, ...(needsPowerLoss && { powerLoss: true }) };
+}
+
+/** A replay runs a schedule in another way than the search does, so neither may recall a run of the other. */
+const journalOfCorpus = (journal: Journal): Journal => ({
+  recalled: (key) => journal.recalled(`corpus: ${key}`),
+  keep: (key, value) => journal.keep(`corpus: ${key}`, value),
+});
+
 export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
+  const replay = replayOf(plan);
+  if (replay === undefined) return runPlan(plan, options);
+  const journal = options.journal && journalOfCorpus(options.journal);
+  const replayed = await runPlan(replay, { ...options, journal, budgetMs: undefined });
+  const maxFailures = options.maxFailures && options.maxFailures - replayed.schedules.length;
+  return runPlan(plan, { ...options, maxFailures }, replayed);
+}
+
+async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: EffectsResult): Promise<EffectsResult> {
   const { spec, here, journal, part, signal } = options;
   /** Without a network namespace for each, two runs cannot both use a fixed port. */
   const hasFixedPort = typeof spec.server?.port === 'number' || spec.server?.url !== undefined;
@@ -171,7 +192,7 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
       play(schedule, root, true, record),
     );
     const whyNoPowerLoss = supervisor !== undefined && 'whyNot' in supervisor ? supervisor.whyNot : undefined;
-    const { result, schedules } = resultOf(plan, tracedTree, stop, whyNoPowerLoss);
+    const { result, schedules } = resultOf(plan, tracedTree, stop, whyNoPowerLoss, replayed);
     const serverChanges = (await unlessOverdue(player.takeServerChanges())) ?? [];
     return { result: { ...result, oddities: [...serverChanges, ...result.oddities] }, schedules };
   } finally {
@@ -183,5 +204,7 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
 export async function mergedEffects(plan: EffectsPlan, journal: Journal): Promise<EffectsResult> {
   const play = async () => undefined;
   const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, play });
-  return resultOf(plan, await traced(tree, { journal }, play), null);
+  const replay = replayOf(plan);
+  const replayed = replay && (await mergedEffects(replay, journalOfCorpus(journal)));
+  return resultOf(plan, await traced(tree, { journal }, play), null, undefined, replayed);
 }

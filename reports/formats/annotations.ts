@@ -25,6 +25,10 @@ export function annotations(...runs: readonly RunRecord[]): string {
   return [...all.slice(0, SHOWN), ...last].join('');
 }
 
+/** An error that belongs to no file. */
+export const errorAnnotation = (title: string, lines: readonly string[]): string =>
+  command('error', null, title, lines);
+
 function errorsOf(run: RunRecord): readonly string[] {
   const checks = judgedChecks(run);
   const open = openChecks(checks);

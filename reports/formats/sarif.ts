@@ -38,21 +38,43 @@ export const sarif = (run: RunRecord, clauseText: ClauseText): string => sarifOf
 
 /** Ends with a line break. */
 export function sarifOfRuns(records: readonly RunRecord[], clauseText: ClauseText): string {
-  const ids = new Set<string>();
-  const runs = records.map((record, index) => sarifRun(record, records.slice(0, index), clauseText, ids));
+  const categories = categoriesOf(records);
+  const runs = records.map((record, index) =>
+    sarifRun(record, records.slice(0, index), clauseText, categories[index] ?? ''),
+  );
   return `${JSON.stringify({ $schema: SCHEMA, version: '2.1.0', runs }, null, 2)}\n`;
 }
 
-/** `ids`: those of the earlier runs in the file. GitHub refuses a file in which two runs have the same. */
-function sarifRun(run: RunRecord, earlier: readonly RunRecord[], clauseText: ClauseText, ids: Set<string>): object {
-  const { kind, release, artifact } = run.header;
+const uriOfRun = ({ header: { artifact, folder = '.' } }: RunRecord): string =>
+  uriOf(artifact ?? '') || uriOf(`${folder}/${RUNS}`);
+
+/**
+ * A category identifies an upload; without one, each would replace the last. GitHub refuses a file in which two runs have the same. So
+ * runs of one file are told apart by what they test, and only repeats by their order.
+ */
+function categoriesOf(records: readonly RunRecord[]): readonly string[] {
+  const usualOf = (run: RunRecord): string => `composite-finality/${run.header.kind}/${uriOfRun(run)}/`;
+  const categories = records.map((run) => {
+    const isShared = records.some((other) => other !== run && usualOf(other) === usualOf(run));
+    const { role, target, suiteId, only, draft } = Object(run.header.plan);
+    const test = JSON.stringify([run.header.folder, role, target, suiteId, only, draft]);
+    return isShared ? `${usualOf(run)}${fingerprint([test])}/` : usualOf(run);
+  });
+  return categories.map((category, index) => {
+    const repeats = categories.slice(0, index).filter((other) => other === category).length;
+    return repeats === 0 ? category : `${category}${repeats + 1}/`;
+  });
+}
+
+function sarifRun(run: RunRecord, earlier: readonly RunRecord[], clauseText: ClauseText, id: string): object {
+  const { kind, release } = run.header;
   const checks = judgedChecks(run);
   const all = kind === 'conformance' ? oneForEachBug(run, earlier) : findingsOf(checks);
   const findings = all.slice(0, MOST_FINDINGS);
   /** One entry per rule, made from its first finding. */
   const rules = new Map<string, { readonly index: number; readonly finding: Finding }>();
   for (const finding of findings) if (!rules.has(finding.rule)) rules.set(finding.rule, { index: rules.size, finding });
-  const uri = uriOf(artifact ?? '') || RUNS;
+  const uri = uriOfRun(run);
   const identify = fingerprints();
   const driver = {
     name: 'composite-finality',
@@ -67,10 +89,6 @@ function sarifRun(run: RunRecord, earlier: readonly RunRecord[], clauseText: Cla
     locations: [locationOf(finding, uri)],
     partialFingerprints: { primaryLocationLineHash: identify(finding) },
   }));
-  /** Identifies the upload among runs of other kinds and files; without an id, each upload would replace the last one. */
-  const usual = `composite-finality/${kind}/${uri}/`;
-  const id = ids.has(usual) ? `${usual}${ids.size + 1}/` : usual;
-  ids.add(id);
   return {
     tool: { driver },
     automationDetails: { id },
@@ -185,12 +203,12 @@ function messageOf({ check, evidence, explanation }: Finding): string {
   return lines.map(plain).join('\n');
 }
 
-/** The whole file. If a line were given, GitHub's upload would compute its own fingerprint and warn about ours. */
+/** GitHub requires a line. A finding is about the behaviour of the whole file, so it has the first. */
 function locationOf({ evidence }: Finding, uri: string): object {
   const pointer =
     evidence?.where.name === 'pointer' && evidence.where.value.startsWith('/') ? evidence.where.value : '';
   return {
-    physicalLocation: { artifactLocation: { uri: uriOf(evidence?.file ?? '') || uri } },
+    physicalLocation: { artifactLocation: { uri: uriOf(evidence?.file ?? '') || uri }, region: { startLine: 1 } },
     ...(pointer === '' ? {} : { logicalLocations: [{ fullyQualifiedName: pointer }] }),
   };
 }

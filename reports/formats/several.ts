@@ -14,8 +14,6 @@ import { sarifOfRuns } from './sarif.ts';
 export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], means: Means): string {
   const records = runs.map(({ record }) => record);
   const each = () => runs.map(({ record, envelope }) => formatted(format, record, envelope, means).trimEnd());
-  const summaryOfRun = ({ record, envelope }: TimedRun, index: number) =>
-    markdown(record, envelope, records.slice(0, index)).trimEnd();
   switch (format) {
     case 'junit':
       return junitOfRuns(runs);
@@ -32,10 +30,19 @@ export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], 
     case 'text':
       return [...each(), means.paint.bold(summary(records))].join('\n\n');
     case 'markdown':
-      return `${[`## composite-finality ${summary(records)}`, ...runs.map(summaryOfRun)].join('\n\n')}\n`;
+      return markdownOfRuns(runs);
     case 'implementation-status':
       return `${each().join('\n\n')}\n`;
   }
+}
+
+/** The runs with a violation come first. */
+export function markdownOfRuns(runs: readonly TimedRun[]): string {
+  const rankOf = ({ record }: TimedRun): number => (record.end?.conclusion === 'violated' ? 0 : 1);
+  const sorted = runs.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const records = sorted.map(({ record }) => record);
+  const sections = sorted.map(({ record, envelope }, at) => markdown(record, envelope, records.slice(0, at)).trimEnd());
+  return `${[`## composite-finality ${summary(records)}`, ...sections].join('\n\n')}\n`;
 }
 
 function summary(records: readonly RunRecord[]): string {

@@ -5,10 +5,17 @@ import type { RunRecord } from '../run/record.ts';
 const filesOf = ({ header }: RunRecord): string =>
   JSON.stringify([header.folder, header.files.map(({ path }) => path).sort()]);
 
+/** A function names no file, so it may be that of any run in its folder. */
+const mayBeFunctionOf = ({ header }: RunRecord, other: RunRecord): boolean =>
+  header.build === 'in process' && other.header.files.length > 0 && header.folder === other.header.folder;
+
+const isOfSameProgram = (a: RunRecord, b: RunRecord): boolean =>
+  (a.header.files.length > 0 && filesOf(a) === filesOf(b)) || mayBeFunctionOf(a, b) || mayBeFunctionOf(b, a);
+
 /** The causes of a run that none of the earlier runs has. */
 export function newCauses(causes: readonly Cause[], run: RunRecord, earlier: readonly RunRecord[]): readonly Cause[] {
-  if (run.header.kind !== 'conformance' || run.header.files.length === 0) return causes;
-  const told = earlier.filter((each) => filesOf(each) === filesOf(run)).flatMap(({ checks }) => causesOf(checks));
+  if (run.header.kind !== 'conformance') return causes;
+  const told = earlier.filter((each) => isOfSameProgram(each, run)).flatMap(({ checks }) => causesOf(checks));
   const isTold = ({ example }: Cause): boolean =>
     told.some((each) => each.example.check.subject === example.check.subject && isSameCause(each.example, example));
   return causes.filter((cause) => !isTold(cause));

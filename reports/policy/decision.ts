@@ -3,6 +3,7 @@
  * evidence means no, and so does an excuse that is no longer needed: otherwise a gate could stay green because a check
  * has stopped running.
  */
+
 import { SEEDED_RUNS } from '../../properties/results/effort.ts';
 import { misspeltName, nearestText } from '../../properties/results/unknown-name.ts';
 import { counted } from '../characters.ts';
@@ -17,7 +18,9 @@ import { unknownBugs } from './known-bugs.ts';
 import { boundText, type Evidence, factsOf, isLess, isMeant, isOfTheSame, type Policy } from './policy.ts';
 import type { Decision, Reason } from './reason.ts';
 import { isCommand, refusedCommands } from './refused-commands.ts';
-import { type GivenRun, type Standing, standingOf } from './standing.ts';
+import { repeatsTest } from './same-test.ts';
+import { caveatsOf, type GivenRun, type Standing, standingOf } from './standing.ts';
+import { objectionsToTest } from './test-changes.ts';
 
 export function decided(
   { evidence }: Policy,
@@ -151,22 +154,39 @@ function ofRunSetAside(run: GivenRun, standing: Standing, question: Question): r
   const { evidence, runs } = question;
   const asked = evidence.find((each) => isMeant(each, run.record));
   const about = (asked ?? nothingAsked(run)).name;
+  const objections = objectionsOf(run, about, question);
+  if (run.isLeftToGate === true && objections.length > 0) return objections;
+  const hasSuccessor = runs.some(({ record }) =>
+    objections.length > 0 ? repeatsTest(run.record, record) : isOfTheSame(run.record, record),
+  );
+  const missing = (why: string): readonly Reason[] => [{ about, run: run.path, answer: 'missing', why }];
   switch (standing.kind) {
     case 'counts':
       return [];
     case 'outdated':
-      return asked !== undefined || runs.some(({ record }) => isOfTheSame(run.record, record))
-        ? []
-        : [{ about, run: run.path, answer: 'missing', why: standing.why }];
+      if (hasSuccessor) return [];
+      if (objections.length > 0)
+        return missing(
+          `${standing.why}. It did not pass, and that stands until the same test has run on the present code`,
+        );
+      return asked === undefined && run.changed.length > 0 ? missing(standing.why) : [];
     case 'other release':
-      return runs.some(({ record }) => isOfTheSame(run.record, record)) ? [] : objectionsOf(run, about, question);
+      return hasSuccessor ? [] : objections;
     case 'foreign':
     case 'unidentified':
-      return objectionsOf(run, about, question);
+      return objections;
   }
 }
 
-function objectionsOf(run: GivenRun, name: string, { baseline, today }: Question): readonly Reason[] {
+/** Whether the baseline accepts all that the run has failed in. */
+export const isExcused = (run: GivenRun, baseline: Baseline, today: string): boolean =>
+  objectionsOf(run, '', { baseline, today }).length === 0;
+
+function objectionsOf(
+  run: GivenRun,
+  name: string,
+  { baseline, today }: Pick<Question, 'baseline' | 'today'>,
+): readonly Reason[] {
   const { end } = run.record;
   if (end === null || end.conclusion === 'held') return [];
   return ofRun({ ...nothingAsked(run), name }, run, baseline, today).filter(({ answer }) => answer !== 'yes');
@@ -177,7 +197,7 @@ const distinct = (runs: readonly NamedRecord[]): number =>
   new Set(runs.map(({ record }) => questionOf(record.header))).size;
 
 const nothingAsked = ({ record: { header } }: NamedRecord): Evidence => ({
-  name: `${header.kind}, not in the policy`,
+  name: `${header.kind}${header.folder === undefined ? '' : ` in ${header.folder}`}, not in the policy`,
   kind: header.kind,
   runs: 1,
   facts: {},
@@ -208,7 +228,10 @@ function shortfalls(evidence: Evidence, { path, record }: NamedRecord): readonly
     ? record.checks.filter(({ verdict }) => verdict === 'not exercised')
     : [];
   const gone = checks.filter((name) => !required.has(name) && !vacuous.some((check) => check.name === name));
-  const weaker = weaknesses(effort, effortOf(record)).map((why) => reason('no', `it is weaker: ${why}`));
+  const weaker = [
+    ...weaknesses(effort, effortOf(record)).map((why) => `it is weaker: ${why}`),
+    ...objectionsToTest(effort.tests ?? [], record.header.test),
+  ].map((why) => reason('no', why));
   if (gone.length === 0) return [...older, ...weaker];
   const unasked = [...required].filter((name) => !checks.includes(name));
   const names = gone.map((name) => `${name}${perhaps(name, unasked)}`);
@@ -243,7 +266,7 @@ function perhaps(name: string, known: readonly string[]): string {
 }
 
 function ofRun(evidence: Evidence, run: GivenRun, baseline: Baseline, today: string): readonly Reason[] {
-  const { path, record, absent } = run;
+  const { path, record } = run;
   const reason = (answer: Reason['answer'], why: string): Reason => ({ about: evidence.name, run: path, answer, why });
   if (record.end === null)
     return [
@@ -269,8 +292,7 @@ function ofRun(evidence: Evidence, run: GivenRun, baseline: Baseline, today: str
     ...contradiction(record).map((why) => reason('missing', why)),
   ];
   const held = `${counted(required.length - excused, 'required check')} held${excused === 0 ? '' : `, ${excused} accepted by the baseline`}`;
-  const unseen = absent.length === 0 ? '' : `; not here to be compared: ${absent.join(', ')}`;
-  return objections.length > 0 ? objections : [reason('yes', `${held}${unseen}`)];
+  return objections.length > 0 ? objections : [reason('yes', [held, ...caveatsOf(run)].join('; '))];
 }
 
 function tooManyWarnings({ maxWarnings = Infinity }: Evidence, { about }: RunRecord): readonly string[] {

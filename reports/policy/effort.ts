@@ -5,7 +5,6 @@ import { type Effort, effortSchema, SCENARIO_LIMITS, SEEDED_RUNS } from '../../p
 import { nearestText } from '../../properties/results/unknown-name.ts';
 import { DEPTH_FACT, PLANNED, RANDOM_FACT } from '../run/about.ts';
 import type { RunRecord } from '../run/index.ts';
-import { weakerTest } from './test-changes.ts';
 
 /** The members of plans that say something about effort. Each kind of run has some of them. */
 const planSchema = z
@@ -68,13 +67,18 @@ function effortOfSuite({ effort, runs, depth, probe, corpus = [] }: Plan, record
 }
 
 /** A record without the effort of its file does not say how many schedules were planned either. */
-function effortOfEffects({ effort, depth = 0, only, isPruned, samples }: Plan, record: RunRecord): Effort {
+function effortOfEffects({ effort, depth = 0, only, corpus, isPruned, samples }: Plan, record: RunRecord): Effort {
   if (Array.isArray(only)) return extended(effort, [['saved schedules', only.length]], []);
   const shares = Array.from(
     { length: effort === undefined ? 0 : depth },
     (_, index): Amount => [`${SHARE} at depth ${index + 1}`, percentPlayed(record, `${DEPTH_FACT} ${index + 1}`)],
   );
-  const amounts: readonly Amount[] = [['depth', depth], ...shares, ['samples at depth 3', samples || undefined]];
+  const amounts: readonly Amount[] = [
+    ['depth', depth],
+    ...shares,
+    ['samples at depth 3', samples || undefined],
+    ['saved schedules', corpus?.length],
+  ];
   return extended(effort, amounts, isPruned === false ? ['--all'] : []);
 }
 
@@ -181,7 +185,6 @@ export function weaknesses(asked: Effort, done: Effort): readonly string[] {
     ...beyond('atMost', 'at most', (is, bound) => is > bound),
     ...(lacking.length === 0 ? [] : [`it ran without ${lacking.join(', ')}`]),
     ...(leftOut.length === 0 ? [] : [`it leaves out faults that the policy asks for: ${leftOut.join(', ')}`]),
-    ...weakerTest(asked.tests ?? [], done.tests?.[0]),
   ];
 }
 

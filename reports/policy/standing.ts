@@ -1,11 +1,12 @@
-/**
- * Whether a record is valid for the current state: it must come from this job and from the build that is still there.
- */
+/** Whether a record can prove a pass of the present code. */
 import { isSameJob, type Job, jobText, type NamedRecord } from '../run/index.ts';
 
 /** How the files of a run have changed since. */
 export interface Since {
+  /** Of the files that it names. */
   readonly changed: readonly string[];
+  /** What git says of all files. Absent if the run or the gate had no git. */
+  readonly repository?: { readonly changed: readonly string[]; readonly namesTrackedFile: boolean } | undefined;
   /**
    * Files that cannot be compared because they are not here: the run was on another machine, or its build exists only
    * there.
@@ -23,7 +24,13 @@ export interface OtherFiles {
   readonly inFolder: readonly string[];
 }
 
-export type GivenRun = NamedRecord & Since & { readonly otherFiles?: OtherFiles };
+export type GivenRun = NamedRecord &
+  Since & {
+    readonly otherFiles?: OtherFiles;
+    readonly gateRelease?: string;
+    /** If it has failed, only this job's gate can still say so. */
+    readonly isLeftToGate?: boolean;
+  };
 
 export type Standing =
   | { readonly kind: 'counts' }
@@ -35,45 +42,50 @@ export type Standing =
   | { readonly kind: 'foreign' | 'unidentified'; readonly why: string };
 
 const MOST_NAMED = 4;
-/** Also needed within one job, so this advice comes first. */
-const SOURCES = 'with --sources and the files that it consists of';
+
+function haveChanged(files: readonly string[]): string {
+  const more = files.length > MOST_NAMED ? ` and ${files.length - MOST_NAMED} more` : '';
+  return `${files.slice(0, MOST_NAMED).join(', ')}${more} ${files.length === 1 ? 'has' : 'have'} changed since`;
+}
 
 /** `job`: the job of the gate. Outside of a job, a gate accepts records of every job. */
-export function standingOf({ path, record: { header }, changed, otherRelease }: GivenRun, job: Job | null): Standing {
-  if (changed.length > 0) {
-    const more = changed.length > MOST_NAMED ? ` and ${changed.length - MOST_NAMED} more` : '';
-    const why = `${changed.slice(0, MOST_NAMED).join(', ')}${more} ${changed.length === 1 ? 'has' : 'have'} changed since ${path}: run it again`;
-    return { kind: 'outdated', why };
+export function standingOf(run: GivenRun, job: Job | null): Standing {
+  const { path, record, repository, otherRelease } = run;
+  const { header } = record;
+  const isOfThisJob = job !== null && isSameJob(header.job, job);
+  /** The steps of a job write reports and other files, so there only a named file makes a run outdated. */
+  const changed = run.changed.length > 0 || isOfThisJob ? run.changed : (repository?.changed ?? []);
+  if (changed.length > 0) return { kind: 'outdated', why: `${haveChanged(changed)} ${path}: run it again` };
+  if (otherRelease !== undefined) {
+    const why = `${path} is of finality ${otherRelease}, which judged other things than this gate's ${run.gateRelease ?? 'release'}: test and gate with the same release`;
+    return { kind: 'other release', why };
   }
-  if (otherRelease !== undefined)
-    return {
-      kind: 'other release',
-      why: `${path} is of finality ${otherRelease}, which judged other things: run it again`,
-    };
-  if (job !== null && !isSameJob(header.job, job)) {
-    const sources = header.build === 'unknown' && header.kind !== 'trace' ? `${SOURCES}, and ` : '';
-    const why = `${path} is of ${jobText(header.job)}, and this is ${jobText(job)}: run it ${sources}in this job, or give both the same FINALITY_JOB`;
+  const isOfKnownCode = header.build !== 'unknown' && repository?.namesTrackedFile === true;
+  if (job !== null && !isOfThisJob && !isOfKnownCode) {
+    const obstacle =
+      repository === undefined
+        ? 'Without git, its code cannot be compared'
+        : 'Neither its target nor --sources names a tracked file';
+    const why = `${path} is of ${jobText(header.job)}, and this is ${jobText(job)}. ${obstacle}: run it in this job, or give both the same FINALITY_JOB`;
     return { kind: 'foreign', why };
   }
   const { role, only } = Object(header.plan);
   if (role === 'effects' && Array.isArray(only) && header.build !== 'files')
     return { kind: 'unidentified', why: `${path} is only a replay of saved failures: run the whole test again` };
-  switch (header.build) {
-    case 'files':
-      return { kind: 'counts' };
-    case 'changed':
-      return { kind: 'unidentified', why: `its files changed while ${path} was written: run it again` };
-    case 'unknown':
-      return header.kind === 'trace' ? ofStandardInput(path, job) : { kind: 'unidentified', why: sourcesAdvice(path) };
-  }
+  if (header.build === 'changed')
+    return { kind: 'unidentified', why: `its files changed while ${path} was written: run it again` };
+  if (header.build !== 'unknown' || isOfThisJob) return { kind: 'counts' };
+  const why =
+    header.kind === 'trace'
+      ? `${path} is of a trace from standard input, and nothing says that it is today's: check a file, or set FINALITY_JOB`
+      : `The gate cannot tell which files ${path} tested. Run it with --sources and the files that it consists of, or give the test and the gate the same FINALITY_JOB`;
+  return { kind: 'unidentified', why };
 }
 
-const sourcesAdvice = (path: string): string =>
-  `The gate cannot tell which files ${path} tested. Run it ${SOURCES}, or in a test with sources: ['src']`;
-
-/** Standard input cannot be compared later, but the job shows that it is not older. */
-function ofStandardInput(path: string, job: Job | null): Standing {
-  if (job !== null) return { kind: 'counts' };
-  const why = `${path} is of a trace from standard input, and nothing says that it is today's: check a file, or set FINALITY_JOB`;
-  return { kind: 'unidentified', why };
+/** What a yes does not cover. */
+export function caveatsOf({ absent, repository }: GivenRun): readonly string[] {
+  const notHere = absent.length === 0 ? [] : [`not here to be compared: ${absent.join(', ')}`];
+  if (repository === undefined)
+    return [...notHere, 'without git, the gate has not seen other files than those that the run names'];
+  return repository.changed.length === 0 ? notHere : [...notHere, `${haveChanged(repository.changed)}, in this job`];
 }

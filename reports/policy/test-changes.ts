@@ -28,26 +28,41 @@ const MAY_BE_ADDED = pathsLike(
   'roles.*.faults.*',
 );
 
-/** One phrase for each difference that may make the test weaker. */
-export function changesOf(asked: TestForm, done: TestForm): readonly string[] {
+/** The paths of the differences that may make the test weaker. */
+function doubtfulPaths(asked: TestForm, done: TestForm): readonly string[] {
   const parts = new Set(Object.keys(asked).map((path) => MAY_BE_ADDED.exec(path)?.[0]));
-  return Object.keys({ ...asked, ...done }).flatMap((path) => {
+  return Object.keys({ ...asked, ...done }).filter((path) => {
     const [was, is] = [asked[path], done[path]];
     const part = MAY_BE_ADDED.exec(path)?.[0];
-    if (was === is || (part !== undefined && !parts.has(part))) return [];
-    if (STRONGER.some(([paths, isStronger]) => paths.test(path) && isStronger(was, is))) return [];
-    if (is === undefined) return [`${path} is gone`];
-    if (was === undefined) return [`${path}${typeof is === 'string' ? '' : `: ${is}`} is new`];
-    return [
-      typeof is === 'string' || typeof was === 'string' ? `${path} has changed` : `${path} is ${is} (was ${was})`,
-    ];
+    if (was === is || (part !== undefined && !parts.has(part))) return false;
+    return !STRONGER.some(([paths, isStronger]) => paths.test(path) && isStronger(was, is));
   });
 }
 
-/** A run must be as strong as one of the policy's tests, and is told how it differs from the nearest. */
-export function weakerTest(asked: readonly TestForm[], done: TestForm | undefined): readonly string[] {
-  const [changes = []] = asked.map((each) => changesOf(each, done ?? {})).sort((a, b) => a.length - b.length);
-  if (changes.length === 0) return [];
-  if (done === undefined) return ['its record does not have the test that the policy asks for: run that again'];
-  return [`${changes.join(', ')}. If that is meant, write the policy again`];
+function phraseOf(path: string, was: Value, is: Value): string {
+  if (is === undefined) return `${path} is gone`;
+  if (was === undefined) return `${path}${typeof is === 'string' ? '' : `: ${is}`} is new`;
+  return typeof is === 'string' || typeof was === 'string' ? `${path} has changed` : `${path} is ${is} (was ${was})`;
+}
+
+/** One phrase for each difference that may make the test weaker. */
+export const changesOf = (asked: TestForm, done: TestForm): readonly string[] =>
+  doubtfulPaths(asked, done).map((path) => phraseOf(path, asked[path], done[path]));
+
+/**
+ * A run must be as strong as one of the policy's tests, and is told how it differs from the nearest. It is called weaker only if
+ * undoing its changes is known to make it stronger.
+ */
+export function objectionsToTest(asked: readonly TestForm[], done: TestForm | undefined): readonly string[] {
+  const distance = (form: TestForm): number => doubtfulPaths(form, done ?? {}).length;
+  const [nearest] = asked.toSorted((a, b) => distance(a) - distance(b));
+  if (nearest === undefined || distance(nearest) === 0) return [];
+  const doubtfulIfUndone = new Set(doubtfulPaths(done ?? {}, nearest));
+  const isWeaker = doubtfulPaths(nearest, done ?? {}).every((path) => !doubtfulIfUndone.has(path));
+  if (done === undefined && !isWeaker)
+    return ['its record does not have the test that the policy asks for: run that again'];
+  const changes = changesOf(nearest, done ?? {}).join(', ');
+  return [
+    `${isWeaker ? 'it is weaker' : 'the test has changed'}: ${changes}. If that is meant, write the policy again`,
+  ];
 }

@@ -17,7 +17,10 @@ export function headerLine({
   folder,
   artifact,
   files,
+  program,
   build,
+  code,
+  isGated,
   plan,
   test,
   shard,
@@ -25,7 +28,8 @@ export function headerLine({
   const asked = files.map(({ path, digest }) => ({ path, digest }));
   const part = shard === null ? null : { index: shard.index, of: shard.of };
   const of = job === null ? null : { pipeline: job.pipeline, name: job.name };
-  const question = { kind, release, job: of, folder, artifact, files: asked, build, plan, test, shard: part };
+  const tested = { files: asked, program, build, code };
+  const question = { kind, release, job: of, isGated, folder, artifact, ...tested, plan, test, shard: part };
   return JSON.stringify({ format: EVENTS_FORMAT, version: EVENTS_VERSION, ...question });
 }
 
@@ -37,7 +41,10 @@ export function questionOf(header: RunHeader): string {
     folder: undefined,
     artifact: null,
     files: [],
+    program: undefined,
     build: 'files',
+    code: undefined,
+    isGated: undefined,
     test: undefined,
     shard: null,
   });

@@ -1,5 +1,7 @@
 /** Whether records are shards of one run, and complete. */
+
 import type { InputProblem } from '../../model/input.ts';
+import { isOfSameCode } from './identity.ts';
 import { questionOf, runLines } from './lines.ts';
 import type { RunHeader, RunRecord, RunUnit } from './record.ts';
 
@@ -32,6 +34,11 @@ export function joined(parts: readonly NamedRecord[]): Joined {
       );
     if (questionOf(header) !== questionOf(whole))
       return problem(`this is a part of another run than ${first.path}`, 'run all parts with the same options');
+    if (header.kind === 'conformance' && !isOfSameCode(header, whole))
+      return problem(
+        `this part has tested other code than ${first.path}`,
+        'run all parts on the same commit and files',
+      );
     return [];
   });
   if (refused.length > 0) return { ok: false, problems: refused };

@@ -8,7 +8,7 @@ import type { InputProblem } from '../../model/input.ts';
 import { testFormSchema } from '../../properties/results/test-form.ts';
 import { type Check, CONCLUSIONS, checkSchema, recordText as text } from '../check.ts';
 import { headerFrom3, unitFrom3 } from './events-3.ts';
-import { BUILDS } from './identity.ts';
+import { BUILDS, MAX_CHANGES } from './identity.ts';
 import {
   EVENTS_FORMAT,
   EVENTS_VERSION,
@@ -36,6 +36,15 @@ export const KINDS = [
   'command',
 ] as const;
 
+/** These are given to git as arguments. */
+const objectId = z.string().regex(/^[\da-f]{40,64}$/);
+const changeSchema = z.strictObject({ path: text, digest: z.string().regex(/^\w{1,64}$/) });
+const codeSchema = z.strictObject({
+  commit: objectId.nullable(),
+  tree: objectId.nullable(),
+  changes: z.array(changeSchema).max(MAX_CHANGES),
+});
+
 const headerSchema = z.strictObject({
   format: z.literal(EVENTS_FORMAT),
   version: z.literal(EVENTS_VERSION),
@@ -45,7 +54,10 @@ const headerSchema = z.strictObject({
   folder: text.optional(),
   artifact: text.nullable(),
   files: z.array(z.strictObject({ path: text, digest: text })).max(10_000),
+  program: z.array(text).max(10_000).optional(),
   build: z.enum(BUILDS),
+  code: codeSchema.optional(),
+  isGated: z.literal(true).optional(),
   plan: z.json(),
   test: testFormSchema.optional(),
   shard: z
@@ -54,8 +66,10 @@ const headerSchema = z.strictObject({
     .nullable(),
 });
 
+const header4Schema = headerSchema.omit({ program: true, code: true, isGated: true }).extend({ version: z.literal(4) });
+
 /** Only release 0.1.0 wrote version 3. Its units have no digests, so no later release may claim that version. */
-const header3Schema = headerSchema
+const header3Schema = header4Schema
   .omit({ job: true, folder: true, build: true, test: true })
   .extend({ version: z.literal(3), release: z.literal('0.1.0') });
 
@@ -146,12 +160,13 @@ export class RunReader {
         'this is not the events file of a run',
         'give a file from .finality/runs, or one that --events wrote',
       );
-    if (version !== EVENTS_VERSION && version !== 3)
+    const schema = [header3Schema, header4Schema, headerSchema].find(({ shape }) => shape.version.value === version);
+    if (schema === undefined)
       return this.refuse(
         `the record has version ${JSON.stringify(version)}, and this release reads versions 3 to ${EVENTS_VERSION}`,
         'read it with the release that wrote it, or a later one',
       );
-    const result = (version === 3 ? header3Schema : headerSchema).safeParse(value);
+    const result = schema.safeParse(value);
     if (!result.success) return this.refuse(reasonOf(result.error), 'restore the file as it was written');
     const { format: _, version: __, ...header } = result.data;
     this.header = 'job' in header ? header : headerFrom3(header);

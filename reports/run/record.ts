@@ -7,12 +7,12 @@ import type { TestForm } from '../../properties/results/test-form.ts';
 import type { Check } from '../check.ts';
 import type { Conclusion } from '../checks.ts';
 import type { Report } from '../report.ts';
-import type { Build, Job } from './identity.ts';
+import type { Build, Code, Job } from './identity.ts';
 import { withErrorMarked } from './unmarked-errors.ts';
 import { withMarks } from './unmarked-timelines.ts';
 
 export const EVENTS_FORMAT = 'composite-finality/events';
-export const EVENTS_VERSION = 4;
+export const EVENTS_VERSION = 5;
 
 /** A named fact. The order of facts is part of the data. */
 export interface Named {
@@ -48,14 +48,20 @@ export interface RunHeader {
    * All files that the command named and that can change: of the sink, the document, the trace, a scenario, a draft.
    */
   readonly files: readonly AskedFile[];
+  /** The files and folders that stand for a tested program: those that its command or `sources` names. Absent for a model or a log. */
+  readonly program?: readonly string[] | undefined;
   readonly build: Build;
+  /** Absent without git, if the record is not stored, and before version 5. */
+  readonly code?: Code | undefined;
+  /** It ran under `FINALITY_GATED`, so a failure may not have ended its job. */
+  readonly isGated?: true | undefined;
   /** Everything that the result depends on, as JSON: equal plans give equal results. */
   readonly plan: unknown;
   /** Absent if no file describes the test, and in the records of earlier releases. */
   readonly test?: TestForm | undefined;
   /** Null if the run is not a shard. */
   readonly shard: Shard | null;
-  /** The version of the file that the record was read from, if that is not the current one. It is never written. */
+  /** The version of the file that the record was read from, if its lines had to be migrated. It is never written. */
   readonly migratedFrom?: 3;
 }
 

@@ -10,8 +10,9 @@ import { fileOfDraft } from '../inputs/drafts/draft-file.ts';
 import { RUNS } from '../store/run-folders.ts';
 import { VERSION } from '../version.ts';
 import { withImported } from './imported-files.ts';
+import { isOurs } from './own-files.ts';
 import { repositoryRoot } from './repository.ts';
-import { isBelow, isFolder, isOurs, nameOfFile } from './target-files.ts';
+import { isBelow, isFolder, nameOfFile } from './target-files.ts';
 
 interface OptionsWithFiles {
   readonly draft?: string;

@@ -1,10 +1,12 @@
 /** The files that a system or draft imports, found as its loader finds them. */
+
 import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { createJiti } from 'jiti';
 import { namesIn } from '../files.ts';
-import { INSTALLED, isFile, isOurs, textOf } from './target-files.ts';
+import { isOurs } from './own-files.ts';
+import { INSTALLED, isFile, textOf } from './target-files.ts';
 
 const CODE = /\.[cm]?[jt]sx?$/;
 /** A name after `from`, `import` or `require`, or in a call that reads a file. The last group: it is only a beginning. */

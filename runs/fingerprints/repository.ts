@@ -1,4 +1,5 @@
 /** Where this process works in its repository: the same text in every clone, so it tells the services of a monorepo apart on any machine. */
+import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 
@@ -14,3 +15,16 @@ export function folderInRepository(here = process.cwd()): string | undefined {
   const inside = relative(repositoryRoot(here) ?? here, here);
   return inside === '' ? undefined : inside.split(sep).join('/');
 }
+
+/** What git prints, or undefined if it fails. It neither refreshes the index nor fetches. */
+export function git(root: string, args: readonly string[], input = ''): string | undefined {
+  /** A hook of git gets these, and they would also apply to a submodule. */
+  const { GIT_DIR: _folder, GIT_WORK_TREE: _tree, GIT_INDEX_FILE: _index, ...inherited } = process.env;
+  const env = { ...inherited, GIT_OPTIONAL_LOCKS: '0', GIT_NO_LAZY_FETCH: '1' };
+  const { status, stdout } = spawnSync('git', args, { cwd: root, env, input, encoding: 'utf8', maxBuffer: 2 ** 29 });
+  return status === 0 ? stdout : undefined;
+}
+
+/** For a folder: whether a file in it is. */
+export const isTracked = (root: string, path: string): boolean =>
+  Boolean(git(root, ['--literal-pathspecs', 'ls-files', '--recurse-submodules', '--', path]));

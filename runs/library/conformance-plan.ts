@@ -13,7 +13,7 @@ import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, choiceFrom, filesOf, integerFrom, scheduleFrom } from '../inputs/documents.ts';
 import { notice } from '../notices.ts';
 import { failedBefore } from '../store/failed-before.ts';
-import { headerOf } from '../store/open-run.ts';
+import { headerOfTest } from '../store/open-run.ts';
 import { refuseIdle } from './given.ts';
 import type { RunOptions } from './outcome.ts';
 import type { Naming } from './target.ts';
@@ -66,7 +66,7 @@ export const CONFORMANCE_DEFAULTS = {
 
 export function planned(
   role: Role,
-  { name, shown, conceal }: Naming,
+  { name, shown, conceal, isInProcess }: Naming,
   shard: RunHeader['shard'],
   options: ConformanceOptions,
 ): { readonly plan: TestPlan; readonly header: (effort?: Effort) => RunHeader } {
@@ -96,7 +96,7 @@ export function planned(
     ...(cardKey === undefined ? [] : [cardKey]),
     ...filesOfCommand(probe ?? '').files,
   ];
-  const build = own.isKnown || sources.length > 0 ? 'files' : 'unknown';
+  const unnamedBuild = isInProcess ? 'in process' : name.startsWith('builtin:') ? 'files' : 'unknown';
   const again = options.onlyFailed === true ? { cases: failedBefore(role, shown) } : {};
   const plan = planOf(role, shown, digestOfAll(asked(files)), { ...options, ...again });
   const recorded = { ...plan, probe: probe === undefined ? null : conceal.command(probe) };
@@ -105,7 +105,8 @@ export function planned(
     header(ofTarget) {
       const means = [...meansIn(options), ...(ofTarget?.with ?? [])];
       const effort = ofTarget === undefined && means.length === 0 ? {} : { effort: { ...ofTarget, with: means } };
-      return headerOf('conformance', [...files, ...filesOfOptions(options)], { ...recorded, ...effort }, shard, build);
+      const named = { files: [...files, ...filesOfOptions(options)], program: [...own.program, ...sources] };
+      return headerOfTest(named, { ...recorded, ...effort }, shard, unnamedBuild);
     },
   };
 }

@@ -8,8 +8,7 @@ import type { TestForm } from '../../properties/results/test-form.ts';
 import { EXIT } from '../exit.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
 import { formOfScripts } from '../fingerprints/script-form.ts';
-import { filesOfService } from '../fingerprints/service-files.ts';
-import { filesOfFile, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
+import { filesOfCommand, isFolder, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
 import { formOfFile, shortDigest } from '../fingerprints/test-form.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
@@ -17,7 +16,7 @@ import { type Count, filesOf, integerFrom } from '../inputs/documents.ts';
 import { notice } from '../notices.ts';
 import { EFFECTS, type EffectsPlan, type EffectsResult, type EffectsSpec, type SavedFailure } from '../roles.ts';
 import { concealing } from '../secrets.ts';
-import { headerOf } from '../store/open-run.ts';
+import { headerOfTest } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { pathOf } from './given.ts';
@@ -38,7 +37,7 @@ type Shared =
   | 'maxFailures';
 
 export interface EffectsOptions extends RunOptions, Pick<ConformanceOptions, Shared>, Containment {
-  /** A file with the only failure to replay. */
+  /** A saved failure, or a folder of them, to replay in place of the search. */
   readonly schedule?: string;
   /** The most faults in one schedule: 1, 2 (the default) or 3. */
   readonly depth?: Count;
@@ -86,9 +85,9 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
     without: [...new Set([...(whole.without ?? []), ...leftOut])],
   };
   const here = resolve(dirname(path));
-  const { files, build } = buildOf(path, spec, options.sources ?? []);
+  const { files, program } = namedFiles(path, spec, options.sources ?? []);
   const plan = planOf(nameOfFile(path), digestOfAll(asked(files)), spec, options);
-  const header = headerOf('conformance', [...files, ...filesOfOptions(options)], plan, shard, build);
+  const header = headerOfTest({ files: [...files, ...filesOfOptions(options)], program }, plan, shard);
   /** As it is written: what a client has sent may differ from run to run. */
   const { written = {} } = spec.client === undefined ? spec : fileFrom(path, EFFECTS.file);
   const run = openTest(
@@ -215,20 +214,15 @@ function concealingOf(spec: EffectsSpec): ReturnType<typeof concealing> {
   );
 }
 
-/** The file and the program's own files. */
-function buildOf(path: string, spec: EffectsSpec, sources: readonly string[]) {
-  const { files, isKnown } = spec.isSystem ? filesOfSystem(path, spec) : filesOfFile(path, commandsOf(spec));
-  const build = isKnown || sources.length > 0 ? 'files' : 'unknown';
-  return { files: [...new Set([...files, ...sources])], build } as const;
-}
-
-/** The build of a system is known only if that of every service is. */
-function filesOfSystem(path: string, spec: EffectsSpec): TargetFiles {
+/** The file, and those that its commands name. They stand for the program only if every service has one. */
+function namedFiles(path: string, spec: EffectsSpec, sources: readonly string[]): TargetFiles {
   const here = dirname(path);
-  const services = spec.ownServices.map(({ run = '', cwd = spec.cwd }) => filesOfService(run, here, cwd));
-  const others = otherCommandsOf(spec).map((run) => filesOfService(run, here, spec.cwd));
+  const services = spec.ownServices.map(({ run = '', cwd = spec.cwd }) => filesOfCommand(run, here, cwd));
+  const others = otherCommandsOf(spec).map((run) => filesOfCommand(run, here, spec.cwd));
   const files = [...services, ...others].flatMap((each) => each.files);
-  return { files: [path, ...files], isKnown: services.every(({ isKnown }) => isKnown) };
+  const programs = (spec.isSystem ? services : services.slice(0, 1)).map(({ program }) => program);
+  const isNamed = programs.every((program) => program.length > 0);
+  return { files: [path, ...files, ...sources], program: [...(isNamed ? programs.flat() : []), ...sources] };
 }
 
 /** The order of a file's fields means nothing, except that the first service gets the requests or is the script. */
@@ -276,11 +270,11 @@ function planOf(target: string, digest: string | null, spec: EffectsSpec, option
   const depth = integerFrom('--depth', options.depth ?? (runs === undefined ? DEPTH : 3), 1, 3);
   if (runs !== undefined && depth < 3)
     throw usageError('--runs is the number of schedules with three faults: it needs --depth 3');
-  const kept = schedule !== undefined ? [schedule] : corpus === undefined ? null : filesOf(corpus);
-  const only = kept?.map(failureFrom) ?? null;
+  const only = schedule === undefined ? null : (isFolder(schedule) ? filesOf(schedule) : [schedule]).map(failureFrom);
+  const saved = only !== null || corpus === undefined ? [] : filesOf(corpus).map(failureFrom);
   const samples = depth < 3 ? 0 : integerFrom('--runs', runs ?? SAMPLES, 1, 1_000_000);
   const isContained = containment(options, spec);
-  const powerLoss = options.powerLoss === true || only?.some((saved) => saved.options !== undefined) === true;
+  const powerLoss = options.powerLoss === true || only?.some((each) => each.options !== undefined) === true;
   return {
     role: EFFECTS.name,
     target,
@@ -295,5 +289,6 @@ function planOf(target: string, digest: string | null, spec: EffectsSpec, option
     samples,
     seed: String(options.seed ?? '1'),
     only,
+    ...(saved.length > 0 && { corpus: saved }),
   };
 }

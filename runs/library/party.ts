@@ -15,7 +15,7 @@ import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
 import { type GivenSystem, type SystemOptions, systemGiven, testedRoleOf } from '../inputs/tested-role.ts';
 import { type CreateParty, PARTY, type PartyObject, type PartyResult } from '../roles.ts';
-import { headerOf, type OpenRun } from '../store/open-run.ts';
+import { headerOfTest, type OpenRun } from '../store/open-run.ts';
 import { refuseOverwriting, written } from '../store/results.ts';
 import { VERSION } from '../version.ts';
 import { type CaseLog, logText } from './conformance.ts';
@@ -105,15 +105,15 @@ function replayable(tested: TestedRole, test: PartyTest, path = ''): PartyTest {
 
 /** The model's files are among those of the record, so a change of the model makes the record stale. */
 function headerFor(
-  { name, shown }: Naming,
+  { name, shown, isInProcess }: Naming,
   system: GivenSystem,
   tested: TestedRole,
   runs: number,
   { sources = [], schedule, powerLoss = false }: PartyOptions,
 ): RunHeader {
-  const program = filesOfTarget(name);
-  const files = [...program.files, ...sources, ...system.files];
-  const isKnown = (program.isKnown && program.files.length > 0) || sources.length > 0;
+  const own = filesOfTarget(name);
+  const files = [...own.files, ...sources, ...system.files];
+  const program = [...own.program, ...sources];
   const effort: Effort = {
     atLeast: { 'seeded paths': runs },
     with: [...(tested.searched.isExhaustive ? ['a search of the whole model'] : []), ...meansIn({ powerLoss })],
@@ -133,7 +133,7 @@ function headerFor(
   };
   const played = filesOfOptions(schedule === undefined ? {} : { schedule });
   return {
-    ...headerOf('conformance', [...files, ...played], plan, null, isKnown ? 'files' : 'unknown'),
+    ...headerOfTest({ files: [...files, ...played], program }, plan, null, isInProcess ? 'in process' : 'unknown'),
     test: formOfDefinition(system.definition, system.name),
   };
 }

@@ -8,7 +8,6 @@ import { type Cause, causesOf, isSameCause } from '../../reports/explanation/cau
 import { type Check, oneLine } from '../../reports/index.ts';
 import { causeMessage, openMessages, withOptionNames } from '../../reports/text/test-failure.ts';
 import { InputError } from '../input-error.ts';
-import { isGated } from '../store/job.ts';
 import { ConformanceRun } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import type { AnyTarget, RoleName } from './target.ts';
@@ -60,7 +59,7 @@ export class SuiteTests {
   async run(test: Test, suiteId?: string): Promise<string | undefined> {
     const { is, text } = this.verdicts.get(test) ?? (await this.judged(test, suiteId).catch(inTermsOfOptions));
     if (is !== 'failed') return is === 'skipped' ? text : undefined;
-    if (this.isLeftToGate) return `left to the gate: ${text.split('\n', 1)[0]}`;
+    if (this.leaveToGate()) return `left to the gate: ${text.split('\n', 1)[0]}`;
     const own = this.explained.find((each) => each.test === test);
     throw testFailure(text, own && framesOf(own.cause));
   }
@@ -74,8 +73,8 @@ export class SuiteTests {
     return note && `Not tested: ${note}.`;
   }
 
-  private get isLeftToGate(): boolean {
-    return isGated() && this.options.store === true && this.begun?.run.record?.isWritten === true;
+  private leaveToGate(): boolean {
+    return this.options.store === true && this.begun?.run.record?.leaveToGate() === true;
   }
 
   private async judged(test: Test, suiteId: string | undefined): Promise<Verdict> {

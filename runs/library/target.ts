@@ -50,6 +50,8 @@ export type AnyTarget = TargetInput | CreateHooks;
 const isTarget = (input: object): input is Target => 'start' in input && 'cannotCrash' in input;
 
 export interface Naming {
+  /** The target is a function or an object of the caller. */
+  readonly isInProcess: boolean;
   /** As it was given; it may hold a password. */
   readonly name: string;
   /** As reports call it. */
@@ -69,7 +71,12 @@ export function namingOf(
     throw usageError(`${String(input)} is no target`, `give a name, or the function ${role.factory} of your module`);
   const name = typeof input === 'string' ? input : isTarget(input) ? input.name : `the ${options.name ?? role.name}`;
   const conceal = concealing([name, ...commandsIn(options), ...commands], process.env, options.headers);
-  return { name, shown: conceal.command(name), conceal };
+  return {
+    name,
+    shown: conceal.command(name),
+    conceal,
+    isInProcess: typeof input !== 'string' && !(isTarget(input) && input.isElsewhere === true),
+  };
 }
 
 /** `beforeLoading`: called before a module is loaded, which runs the target's code. */

@@ -37,8 +37,10 @@ export function openTest(header: RunHeader, options: RunOptions, isSame: string)
     notice(`--resume: nothing says that ${isSame}, so it begins anew; --sources can say it`);
   const run = openRun(header, { ...options, resume });
   const isReplay = Array.isArray(Object(header.plan).only);
-  if (header.build === 'unknown' && run.isStored && !isReplay && options.resume !== true)
-    notice('note: a gate will count this run only with --sources and the files that the target consists of');
+  if (header.build === 'unknown' && header.job === null && run.isStored && !isReplay && options.resume !== true)
+    notice(
+      'note: outside of a CI job, a gate will count this run only with --sources and the files that the target consists of',
+    );
   return run;
 }
 

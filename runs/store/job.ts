@@ -8,10 +8,10 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The first variable tells the system apart; the others make the job, with its entry of a matrix and its attempt, the only one. */
 const SYSTEMS: readonly { readonly pipeline: readonly string[]; readonly job: readonly string[] }[] = [
-  /** Each entry of a matrix has the same GITHUB_JOB. The runner gives every job a tracking id, and the action of this repository adds the index. */
+  /** Each entry of a matrix has the same GITHUB_JOB. The runner gives every job a tracking id. */
   {
     pipeline: ['GITHUB_RUN_ID'],
-    job: ['GITHUB_JOB', 'GITHUB_RUN_ATTEMPT', 'FINALITY_MATRIX_INDEX', 'RUNNER_TRACKING_ID', 'RUNNER_NAME'],
+    job: ['GITHUB_JOB', 'GITHUB_RUN_ATTEMPT', 'RUNNER_TRACKING_ID', 'RUNNER_NAME'],
   },
   { pipeline: ['GITLAB_CI', 'CI_PIPELINE_ID'], job: ['CI_JOB_ID'] },
   { pipeline: ['CIRCLE_WORKFLOW_ID'], job: ['CIRCLE_JOB', 'CIRCLE_BUILD_NUM', 'CIRCLE_NODE_INDEX'] },
@@ -41,5 +41,5 @@ export function jobOf(environment: Environment): Job | null {
 
 export const currentJob = (): Job | null => jobOf(process.env);
 
-/** Whether a later `finality gate` decides, so that a verdict which is in a record need not end the job. */
-export const isGated = (): boolean => (process.env.FINALITY_GATED ?? '') !== '';
+/** Whether a later `finality gate` decides, so that a verdict which is in a record need not end the job. Any unclear value means no. */
+export const isGated = (): boolean => /^(true|1|yes|on)$/i.test(process.env.FINALITY_GATED?.trim() ?? '');

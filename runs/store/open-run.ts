@@ -2,6 +2,7 @@
  * A RUN while it goes on. Its file gets a line for every piece of work that is done, at once, so that a kill costs at most the line that
  * was being written. Once the run has ended, the file is replaced by the whole record.
  */
+import { randomUUID } from 'node:crypto';
 import { closeSync, existsSync, ftruncateSync, lstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
@@ -27,14 +28,16 @@ import type { Journal } from '../../sims/run/journal.ts';
 import { readBytes, STDIN, systemReason, writeWhole } from '../files.ts';
 import { asked, isAsItWas } from '../fingerprints/asked-files.ts';
 import { folderInRepository } from '../fingerprints/repository.ts';
-import { isFolder, nameOfFile } from '../fingerprints/target-files.ts';
+import { isFolder, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
+import { codeAt } from '../fingerprints/work-tree.ts';
 import { badInput } from '../input-error.ts';
 import { isStoppedByHand } from '../interrupt.ts';
 import { notice } from '../notices.ts';
 import { VERSION } from '../version.ts';
-import { currentJob } from './job.ts';
+import { currentJob, isGated } from './job.ts';
 import { nameOf, newRecord } from './new-record.ts';
 import { keepDisplaced, killedRun, removeNeverBegun, removeRefused, settled } from './other-records.ts';
+import { leavePending } from './pending.ts';
 import { envelopePath, RUNS } from './run-folders.ts';
 import { hasItsOwnRecord, isRecorded } from './started-command.ts';
 
@@ -64,10 +67,22 @@ export function headerOf(
       shard,
       'unknown',
     );
-  const first = files.find((path) => !isFolder(path));
+  const digests = asked(files);
+  const first = [...files, ...digests.map(({ path }) => path)].find((path) => !isFolder(path));
   const artifact = first === undefined ? null : nameOfFile(first);
   const folder = folderInRepository();
-  return { kind, release: VERSION, job: currentJob(), folder, artifact, files: asked(files), build, plan, shard };
+  return { kind, release: VERSION, job: currentJob(), folder, artifact, files: digests, build, plan, shard };
+}
+
+/** `program`: those of the `files` that stand for the tested program. `otherwise`: its build if there is none. */
+export function headerOfTest(
+  { files, program }: TargetFiles,
+  plan: unknown,
+  shard: Shard | null,
+  otherwise: Build = 'unknown',
+): RunHeader {
+  const header = headerOf('conformance', files, plan, shard, program.length > 0 ? 'files' : otherwise);
+  return { ...header, program: [...new Set(program.map(nameOfFile))] };
 }
 
 export class OpenRun implements Journal {
@@ -81,15 +96,21 @@ export class OpenRun implements Journal {
   private chain: Chain;
   private descriptor: number | undefined;
   private reason: string | undefined;
+  /** The whole record, once it is written. */
+  private text: string | undefined;
+  /** Its name among the failures that are left to the gate. */
+  private pendingName: string | undefined;
 
-  /** `known`: units that others did. */
-  constructor(header: RunHeader, { events, resume = false, store = true }: RunPlace, known: readonly RunUnit[] = []) {
+  /** `known`: units that others did, on the code that `begun` names. */
+  constructor(begun: RunHeader, { events, resume = false, store = true }: RunPlace, known?: readonly RunUnit[]) {
+    const needsCode = known === undefined && (store || events !== undefined);
+    const header: RunHeader = { ...begun, code: needsCode ? codeAt() : begun.code, isGated: isGated() || undefined };
     this.header = header;
     this.isStored = store;
     this.isNamed = events !== undefined;
     this.file = events ?? '';
     const before = resume ? killedRun(header, events) : undefined;
-    this.units = new Map((before?.units ?? known).map(({ key, value }) => [key, value]));
+    this.units = new Map((before?.units ?? known ?? []).map(({ key, value }) => [key, value]));
     this.chain = new Chain(before?.lastDigest ?? headerLine(header));
     if (!store && !this.isNamed) return;
     /** A device or pipe gets the record alone. */
@@ -117,9 +138,20 @@ export class OpenRun implements Journal {
     return !this.isNamed || this.reason === undefined;
   }
 
-  /** Whether a gate will find it. */
   get isWritten(): boolean {
     return this.file !== '' && this.reason === undefined;
+  }
+
+  /** Whether a gate will read this record, so that a failure need not end the job. Until the run ends, it reads it as unfinished. */
+  leaveToGate(): boolean {
+    if (!isGated() || !this.isWritten) return false;
+    this.pendingName ??= `${nameOf(this.header)}.${randomUUID().slice(0, 8)}`;
+    const text = this.text ?? `${headerLine(this.header)}\n`;
+    const isLinked = currentJob() === null && !this.isNamed;
+    const isLeft = leavePending(this.pendingName, isLinked ? { linkTo: this.file } : { text });
+    if (!isLeft)
+      notice('FINALITY_GATED: this test fails by itself, since it cannot write its record where the gate looks');
+    return isLeft;
   }
 
   /** For a run that cannot know whether it will come to its end. Until then it counts as missing, and a whole run replaces it. */
@@ -186,10 +218,12 @@ export class OpenRun implements Journal {
       return;
     }
     this.reason = undefined;
-    isRecorded();
+    this.text = text;
+    isRecorded(() => this.leaveToGate());
     if (this.isStored) removeNeverBegun(record);
     if (!lstatSync(this.file).isFile()) return;
     if (!this.isNamed) this.file = settled(this.file, this.header, text);
+    if (this.pendingName !== undefined) this.leaveToGate();
     writeWhole(envelopePath(this.file), envelopeJson(this.envelope));
   }
 

@@ -4,6 +4,7 @@ import { existsSync, lstatSync, readFileSync, renameSync, writeFileSync } from '
 import { dirname, join } from 'node:path';
 import {
   INTERRUPTED_LINE,
+  isOfSameCode,
   isSameJob,
   jobText,
   type Named,
@@ -55,6 +56,10 @@ export function killedRun(header: RunHeader, events: string | undefined): Killed
       `--resume: ${runName(path)} is of ${jobText(then.job)}, where other things may be around the target, so it begins anew`,
     );
     notice('  If both jobs belong together, give them the same FINALITY_JOB.');
+    return undefined;
+  }
+  if (header.kind === 'conformance' && !isOfSameCode(then, header)) {
+    notice(`--resume: the repository has changed since ${runName(path)}, so it begins anew`);
     return undefined;
   }
   notice(`goes on with ${runName(path)}: ${units.length} pieces of work are done`);

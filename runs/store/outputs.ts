@@ -6,6 +6,7 @@ const KINDS = {
   events: { name: 'record of a run', start: /^\{\s*("format":\s*"composite-finality\/events"|[\w":/-]*$)/ },
   html: { name: 'HTML page', start: /^<(!doctype html|html)/i },
   junit: { name: 'JUnit report', start: /^(<\?xml[^>]*>\s*)?<testsuite/ },
+  summary: { name: 'summary of a gate', start: /^## composite-finality / },
   writePolicy: { name: 'policy', start: /composite-finality\/policy/ },
 } as const;
 

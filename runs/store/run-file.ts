@@ -2,8 +2,10 @@
  * Where RUNs are kept: NDJSON under `.finality/runs`, written while the work goes on, and as a whole once it has ended; beside it an
  * envelope with what is different each time. What is in them is decided in `reports/run`.
  */
+
 import { closeSync, existsSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { utf8Of } from '../../model/files/encoding.ts';
 import { JsonLines } from '../../model/files/json-lines.ts';
 import { type InputProblem, LIMITS, type Parsed, refused } from '../../model/input.ts';
@@ -13,7 +15,7 @@ import { LineSplitter } from '../../sims/trace-checker/line-splitter.ts';
 import { readBytes, STDIN, systemReason } from '../files.ts';
 import { isFolder } from '../fingerprints/target-files.ts';
 import { InputError } from '../input-error.ts';
-import { EVENTS, envelopePath, RUNS, runsKept } from './run-folders.ts';
+import { EVENTS, envelopePath, PENDING, RUNS, runsKept } from './run-folders.ts';
 
 /** Also one that `--events` named, and no trace. */
 const RECORD = /(?<!\.trace)\.ndjson(?:\.gz)?$/;
@@ -33,7 +35,7 @@ export function runFrom(name: string): KeptRun {
 
 /** A folder stands for all records in it and below, as artifacts of several jobs are unpacked. */
 export function runsFrom(names: readonly string[]): readonly KeptRun[] {
-  return names
+  const runs = names
     .flatMap((name) => {
       /** The usual folder is made by the first run, so it is no wrong path if it is missing. */
       if (!isFolder(name) && resolve(name) !== resolve(RUNS)) return [name];
@@ -44,6 +46,10 @@ export function runsFrom(names: readonly string[]): readonly KeptRun[] {
       return refuse(name, [{ pointer: '', reason: 'no record of a run lies in this folder', remedy }]);
     })
     .map(runFrom);
+  const isPending = ({ path }: KeptRun): boolean => basename(dirname(path)) === basename(PENDING);
+  const hasOriginal = (copy: KeptRun) =>
+    runs.some((run) => !isPending(run) && isDeepStrictEqual(run.record, copy.record));
+  return runs.filter((run) => !(isPending(run) && hasOriginal(run)));
 }
 
 function refuse(name: string, problems: readonly InputProblem[]): never {

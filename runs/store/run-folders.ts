@@ -9,6 +9,8 @@ import { basename, join } from 'node:path';
 import { namesIn } from '../files.ts';
 
 export const RUNS = join('.finality', 'runs');
+/** For copies of the records that tests have left to the gate. */
+export const PENDING = join('.finality', 'pending');
 /** For records of a user who may not write into `.finality`. */
 export const RUNS_OF_THIS_USER = join(`.finality-${process.getuid?.() ?? 'user'}`, 'runs');
 const FOLDER = /^\.finality(-\w+)?$/;

@@ -10,7 +10,7 @@ import { writeWhole } from '../files.ts';
 import { isFile, nameOfFile } from '../fingerprints/target-files.ts';
 import { concealingArguments } from '../secrets.ts';
 import { VERSION } from '../version.ts';
-import { currentJob, isGated } from './job.ts';
+import { currentJob } from './job.ts';
 import { commandOf, JUDGING_COMMANDS } from './judging-commands.ts';
 import { nameOf, newRecord } from './new-record.ts';
 import { remove } from './run-folders.ts';
@@ -21,7 +21,7 @@ const ADDS_UP = /^(runs merge|campaign collect)$/;
 /** Codes below say what a run came to. */
 const LEAST_REFUSAL = 64;
 
-let recorded = false;
+let leaveToGate: (() => boolean) | undefined;
 let started: { readonly path: string; readonly record: RunRecord } | undefined;
 
 export function startCommand(args: readonly string[]): void {
@@ -58,19 +58,19 @@ export function hasItsOwnRecord(): readonly Named[] | undefined {
   return about;
 }
 
-/** Its result is in a record now. */
-export function isRecorded(): void {
-  recorded = true;
+/** Its result is in a record now. `leave` hands that to the gate, and says whether a gate will read it. */
+export function isRecorded(leave: () => boolean): void {
+  leaveToGate = leave;
 }
 
 /**
  * `code`: what the command came to. Returns what the process exits with: under `FINALITY_GATED` a verdict does not end a script of a CI job,
- * because a later `finality gate` judges the record. Whatever left no record still ends it.
+ * because a later `finality gate` judges the record. Whatever left no record for the gate still ends it.
  */
 export function endCommand(code: number): number {
   refuse(code);
-  const isVerdict = code < LEAST_REFUSAL && recorded;
-  return isVerdict && isGated() ? 0 : code;
+  const isFailedVerdict = code !== 0 && code < LEAST_REFUSAL;
+  return isFailedVerdict && leaveToGate?.() === true ? 0 : code;
 }
 
 function refuse(code: number): void {

@@ -1,13 +1,14 @@
 #!/bin/bash
 # Pipelines for `finality gate`, model-written from the pages and --help alone, each with the answer that it must get.
 #
-#   npm run build && bash test/pipelines/pipelines.sh [name…]      each in an empty folder of its own
+#   npm run build && bash test/pipelines/pipelines.sh [name…]      each in a new git repository
+#   WITHOUT_GIT=1 …                                                each in a plain folder
 #   PARTS=2 PART=0 …                                               every second one, from the first on
 #
 # `wants EXIT[|EXIT] PATTERN command…` runs a command and compares its exit code, and what it prints, with what a user expects (-: anything).
 HERE=$(cd "$(dirname "$0")/../.." && pwd)
 export FINALITY_COMMAND=${FINALITY_COMMAND:-$HERE/dist/bin/finality.js}
-unset CI FINALITY_JOB FINALITY_GATED FINALITY_MATRIX_INDEX ${!GITHUB_*} ${!GITLAB_*} ${!CI_*}
+unset CI FINALITY_JOB FINALITY_GATED ${!GITHUB_*} ${!GITLAB_*} ${!CI_*}
 export FINALITY_CI=none PYTHONDONTWRITEBYTECODE=
 finality() { node "$FINALITY_COMMAND" "$@"; }
 export -f finality
@@ -16,7 +17,8 @@ S='stdio:python3 sink.py' ONE='--case cas-lost-to-abort' RUNS='.finality/runs/*.
 sink() { cp "$HERE/starters/sink.py" "${1:-sink.py}"; }
 # It takes a lost CAS for COMMIT, always or where a Python expression holds.
 breaks() { local file=${2:-sink.py}; sed -i "s/^\( *\)value = self.understood(child, answer) if answer.*/&\n\1value = \"COMMIT\" if (${1:-True}) else value/" "$file"; }
-tests() { finality test sink "${@:-$S}" $ONE >> "$LOGS/test" 2>&1; }
+commits() { [ -n "$WITHOUT_GIT" ] || { git add -A; git -c user.name=a -c user.email=a@b commit -qm a; } > /dev/null; }
+tests() { commits; finality test sink "${@:-$S}" $ONE >> "$LOGS/test" 2>&1; }
 policy() { finality gate "${@:-latest}" --write-policy p.json > /dev/null 2>&1; }
 gate() { finality gate "${@:-.finality/runs/*}" --policy p.json; }
 gates() { finality gate $RUNS --policy p.json "$@"; }
@@ -37,6 +39,9 @@ wants() {
     echo "UNCLEAR   $NAME: $* exits $code and does not say /$pattern/"; sed 's/^/            /' "$LOGS/said" | head -12
   fi
 }
+# Only git shows that a run of another job has tested the same code, or that a file which no command names has changed.
+counts_in_another_job() { if [ -z "$WITHOUT_GIT" ]; then wants 0 yes gates; else wants 2 'Without git.*FINALITY_JOB' gates; fi; }
+sees_change_of() { if [ -z "$WITHOUT_GIT" ]; then wants 2 "$1 has changed" gates; else wants 0 'has not seen other files' gates; fi; }
 
 # --- environments and matrices
 one_of_three_databases_fails() { before; breaks '__import__("os").environ.get("DB") == "mysql"'; for db in postgres mysql sqlite; do DB=$db tests; done; wants 1 CEF-TIM-06 gates; }
@@ -50,13 +55,13 @@ matrix_of_two_artifacts_merged_into_one_folder() { # two machines, one red; the 
   for db in mysql postgres; do mkdir $db; cp sink.py $db; (cd $db; DB=$db tests); done
   mkdir -p .finality; cp -r mysql/.finality/. postgres/.finality/. .finality; wants 1 CEF-TIM-06 gates; }
 matrix_entry_left_nothing() { sink; for db in a b; do tests "stdio:DB=$db python3 sink.py"; done; policy .finality; rm -rf .finality; tests 'stdio:DB=a python3 sink.py'; wants 2 'DB=b' gates; }
-matrix_gated_by_another_job() { before; export GITHUB_ACTIONS=true GITHUB_RUN_ID=5 GITHUB_RUN_ATTEMPT=1 GITHUB_REPOSITORY=a/b GITHUB_WORKFLOW=ci; GITHUB_JOB=test tests; GITHUB_JOB=gate wants 2 FINALITY_JOB gates
+matrix_gated_by_another_job() { before; export GITHUB_ACTIONS=true GITHUB_RUN_ID=5 GITHUB_RUN_ATTEMPT=1 GITHUB_REPOSITORY=a/b GITHUB_WORKFLOW=ci; GITHUB_JOB=test tests; GITHUB_JOB=gate counts_in_another_job
   rm -rf .finality; export FINALITY_JOB=5; GITHUB_JOB=test tests; GITHUB_JOB=gate wants 0 yes gates; }
 
 # --- a job that is tried again, and caches
-second_attempt_left_nothing() { before; export GITHUB_ACTIONS=true GITHUB_RUN_ID=5 GITHUB_JOB=test GITHUB_REPOSITORY=a/b; GITHUB_RUN_ATTEMPT=1 tests; export GITHUB_RUN_ATTEMPT=2; wants 2 job gates; }
+second_attempt_left_nothing() { before; export GITHUB_ACTIONS=true GITHUB_RUN_ID=5 GITHUB_JOB=test GITHUB_REPOSITORY=a/b; GITHUB_RUN_ATTEMPT=1 tests; export GITHUB_RUN_ATTEMPT=2; counts_in_another_job; }
 second_attempt_of_a_red_build_is_green() { before; breaks '__import__("os").environ["D"] == "1"'; export FINALITY_JOB=5; D=1 tests; D=2 tests; wants 1 CEF-TIM-06 gates; }
-cache_has_yesterdays_green() { before; FINALITY_JOB=monday tests; export FINALITY_JOB=tuesday; wants 2 job gates; }
+cache_has_yesterdays_green() { before; FINALITY_JOB=monday tests; export FINALITY_JOB=tuesday; counts_in_another_job; touch schema.sql; wants 2 'schema.sql|job' gates; }
 cache_has_yesterdays_red_of_another_build() { before; cp sink.py good; breaks; FINALITY_JOB=monday tests; cp good sink.py; export FINALITY_JOB=tuesday; tests; wants 0 yes gates; }
 cache_has_yesterdays_red_of_this_build() { before; breaks '__import__("os").environ["D"] == "1"'; D=1 FINALITY_JOB=monday tests; export FINALITY_JOB=tuesday D=2; tests; wants 1 CEF-TIM-06 gates; }
 cache_is_restored_over_todays_record() { # a cache step that comes after the tests
@@ -88,7 +93,7 @@ virtualenv_has_the_sink() { # a console script, as pip writes it; the package be
   tests 'stdio:.venv/bin/paysink'; policy; breaks True $site/paysink.py; wants 2 'sources|changed' gates; }
 virtualenv_activated() { python3 -m venv --without-pip .venv; . .venv/bin/activate; sink; tests; policy; wants 0 yes gates; }
 container() { sink; mkdir bin; printf '#!/bin/sh\nexec python3 sink.py\n' > bin/docker; chmod +x bin/docker; PATH=$PWD/bin:$PATH; T='stdio:docker run --rm -i pay:latest'; tests "$T"; policy; wants 2 - gates; wants 2 'sources' gates; rm -rf .finality; echo FROM > Dockerfile; tests "$T" --sources Dockerfile sink.py; wants 0 yes gates; breaks; wants 2 changed gates; }
-package_of_several_files() { mkdir pay; sink pay/core.py; touch pay/__init__.py; printf 'from pay import core\ncore.Wire().serve()\n' > sink.py; tests; policy; wants 0 yes gates; breaks True pay/core.py; wants 2 changed gates; }
+package_of_several_files() { mkdir pay; sink pay/core.py; touch pay/__init__.py; printf 'from pay import core\ncore.Wire().serve()\n' > sink.py; tests; policy; wants 0 yes gates; breaks True pay/core.py; sees_change_of pay/core.py; }
 sources_folder_with_bytecode() { mkdir src; sink src/core.py; printf 'import sys; sys.path.insert(0, "src")\nfrom core import Wire\nWire().serve()\n' > run.py
   tests 'stdio:python3 -m run' --sources run.py src; wants 0 core ls src/__pycache__; policy; wants 0 yes gates; breaks True src/core.py; wants 2 changed gates; }
 sources_folder_gets_a_file() { mkdir src; sink src/sink.py; T='stdio:python3 src/sink.py'; tests "$T" --sources src; policy; wants 0 yes gates; echo 'x = 1' > src/sitecustomize.py; wants 2 'src' gates; }
@@ -203,6 +208,7 @@ for NAME in ${*:-$all}; do
   [ $((count++ % ${PARTS:-1})) = "${PART:-0}" ] || continue
   export NAME LOGS="$ROOT/logs of $NAME"; mkdir -p "$ROOT/$NAME" "$LOGS"
   declare -F "$NAME" > /dev/null || { echo "UNKNOWN   $NAME"; continue; }
+  [ -n "$WITHOUT_GIT" ] || { git init -q "$ROOT/$NAME"; printf '.finality*\n.venv\n__pycache__\n' > "$ROOT/$NAME/.gitignore"; }
   found=$(cd "$ROOT/$NAME" && $NAME 2> /dev/null)
   if [ -z "$found" ]; then echo "right     $NAME"; else echo "$found"; fi
   rm -rf "${ROOT:?}/$NAME" "$LOGS"

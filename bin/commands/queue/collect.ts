@@ -1,7 +1,9 @@
 /** `finality campaign collect`: what all workers did, added up to the report of one machine. Nothing is judged while anything is missing. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { missingText } from '../../../reports/index.ts';
 import { EXIT } from '../../../runs/exit-code.ts';
+import { codeAt } from '../../../runs/fingerprints/work-tree.ts';
 import { InputError } from '../../../runs/input-error.ts';
 import { type WorkerOptions, workersFrom } from '../../../runs/library/work.ts';
 import { plannedCampaign, unitsOf } from '../../../runs/queue/campaigns.ts';
@@ -31,7 +33,13 @@ export async function collect(name: string, options: CollectOptions): Promise<nu
     if (planned === undefined) throw new Error(`${name} is gone`);
     return { ...planned, units: await unitsOf(database, name, planned.plan) };
   });
-  return addUpCampaign(name, { ...header, job: currentJob() }, units, { ...options, workers }, () => system);
+  return addUpCampaign(
+    name,
+    { ...header, job: currentJob(), code: codeAt() },
+    units,
+    { ...options, workers },
+    () => system,
+  );
 }
 
 /** Waiting helps while jobs are open, and not once one was given up or got lost. */

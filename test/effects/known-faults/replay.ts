@@ -95,7 +95,9 @@ export function replayerOf(batch: Batch): Replayer {
       const failures = batch.faults.map(({ name }) => savedFailureOf(name, recorded(name)));
       for (const failure of failures) writeFileSync(join(corpus, `${failure.target}.json`), JSON.stringify(failure));
       const schedules = failures.map(({ steps }) => steps);
-      const tested = await replayedAsPlanned(schedules, () => run(batch.folder, 'faulty', { corpus, jobs: 1 }));
+      const tested = await replayedAsPlanned(schedules, () =>
+        run(batch.folder, 'faulty', { schedule: corpus, jobs: 1 }),
+      );
       expect(failedIn(tested.result), tested.text).toEqual(
         expect.arrayContaining(failures.flatMap(({ breaks }) => breaks)),
       );

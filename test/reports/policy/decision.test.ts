@@ -207,9 +207,7 @@ describe('a gate', () => {
     expect([whole, reasons]).toEqual(['missing', expect.stringContaining(why)]);
     expect(answer(of(BAD))[0]).toBe('no');
     const [elsewhere] = decided(POLICY, EMPTY_BASELINE, [given(of(GOOD))], TODAY, { pipeline: 'b', name: 'b' }).reasons;
-    expect(elsewhere?.why.includes('run it with --sources'), 'the same advice from another job').toBe(
-      build === 'unknown',
-    );
+    expect(elsewhere?.why).toContain('run it in this job');
     const both = [given(of(GOOD)), given(GOOD)];
     expect(decided(POLICY, EMPTY_BASELINE, both, TODAY).answer, 'one that says it is enough').toBe('yes');
   });

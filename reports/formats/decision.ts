@@ -1,0 +1,40 @@
+/** The decision of a gate, together with its runs, as a CI system shows it. */
+import { PLAIN } from '../paint.ts';
+import type { Decision } from '../policy/reason.ts';
+import { decisionText } from '../policy/text.ts';
+import type { NamedRecord } from '../run/parts.ts';
+import type { TimedRun } from '../run/record.ts';
+import { annotations, errorAnnotation } from './annotations.ts';
+import { markdownOfRuns } from './several.ts';
+
+const MAX_REASONS = 10;
+const MAX_LINE = 2_000;
+
+/** A failure that the baseline accepts is not among them. */
+const failedRuns = ({ reasons }: Decision, runs: readonly NamedRecord[]): readonly NamedRecord[] =>
+  runs.filter(
+    ({ path, record }) =>
+      record.end?.conclusion !== 'held' && reasons.some(({ run, answer }) => run === path && answer !== 'yes'),
+  );
+
+/** Empty for a yes. The reasons come first and share one annotation, since GitHub shows only ten. */
+export function decisionAnnotations(decision: Decision, runs: readonly NamedRecord[]): string {
+  if (decision.answer === 'yes') return '';
+  const reasons = decision.reasons
+    .filter(({ answer, repeatedCheck }) => answer !== 'yes' && repeatedCheck === undefined)
+    .map(({ about, why }) => `${about}: ${why}`);
+  const more = reasons.length > MAX_REASONS ? [`The log has ${reasons.length - MAX_REASONS} more.`] : [];
+  const failed = failedRuns(decision, runs).map(({ record }) => record);
+  const refusal = errorAnnotation('The CI gate says no', [...reasons.slice(0, MAX_REASONS), ...more]);
+  return failed.length === 0 ? refusal : `${refusal}${annotations(...failed)}`;
+}
+
+/** It begins with what explains the answer: the runs that have failed, or else the table of reasons. */
+export function decisionMarkdown(decision: Decision, runs: readonly (NamedRecord & TimedRun)[]): string {
+  /** Indented, because no text of a record can end such a block. */
+  const table = decisionText(decision, PLAIN).replace(/^.+/gm, (line) => `    ${line.slice(0, MAX_LINE)}`);
+  const ofGate = `## composite-finality gate: ${decision.answer === 'yes' ? 'yes' : 'no'}\n\n${table}\n`;
+  if (runs.length === 0) return ofGate;
+  const sections = [ofGate, markdownOfRuns(runs)];
+  return (failedRuns(decision, runs).length > 0 ? sections.toReversed() : sections).join('\n');
+}

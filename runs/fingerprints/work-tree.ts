@@ -1,0 +1,81 @@
+/** The code in a repository, as git sees it: a commit, and the files that differ from it. Nothing here writes into `.git`. */
+import { createHash } from 'node:crypto';
+import { accessSync, constants, existsSync, lstatSync, readlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { attempt } from '../../io/launch/tree.ts';
+import { type Code, MAX_CHANGES, OUTPUT, REMOVED } from '../../reports/run/identity.ts';
+import { isOurs, isOwnOutput } from './own-files.ts';
+import { git, repositoryRoot } from './repository.ts';
+
+const STORE = /(^|\/)\.finality(-\w+)?(\/|$)/;
+/** What an installation or a run leaves behind is no source, unless it is tracked. */
+const BY_PRODUCT = /(^|\/)(node_modules|__pycache__)(\/|$)|\.log$|(^|\/)failures\/[^/]+\.(json|trace\.ndjson)$/;
+const STATUS = ['status', '--porcelain', '-z', '--untracked-files=all', '--no-renames', '--ignore-submodules=none'];
+
+const digestOfJson = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex');
+const quotedForGit = (path: string): string => `"${path.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`;
+
+/** Undefined if git is not installed, refuses the repository, or ignores the whole folder. */
+export function codeAt(folder = process.cwd()): Code | undefined {
+  const root = repositoryRoot(folder);
+  if (root === undefined) return undefined;
+  const isIgnored = folder !== root && git(root, ['check-ignore', '-q', folder]) !== undefined;
+  const status = isIgnored ? undefined : git(root, STATUS);
+  if (status === undefined) return undefined;
+  const entries = status.split('\0').filter((entry) => entry !== '');
+  const sources = entries.filter((entry) => !(entry.startsWith('??') && BY_PRODUCT.test(entry.slice(3))));
+  const paths = [...new Set(sources.map((entry) => entry.slice(3).replace(/\/$/, '')))]
+    .filter((path) => !STORE.test(path) && !isOurs(join(root, path)))
+    .sort();
+  const all = digestsOf(root, paths);
+  if (all === undefined) return undefined;
+  const unlisted = all.slice(MAX_CHANGES - 1);
+  const rest = unlisted.length === 0 ? [] : [{ path: '(further uncommitted files)', digest: digestOfJson(unlisted) }];
+  const [commit = null, tree = null] = git(root, ['rev-parse', 'HEAD', 'HEAD^{tree}'])?.split('\n') ?? [];
+  return { commit, tree, changes: [...all.slice(0, MAX_CHANGES - 1), ...rest] };
+}
+
+/** These are git's own object ids, so a file keeps its digest when it is committed. */
+function digestsOf(root: string, paths: readonly string[]): Code['changes'] | undefined {
+  const special = new Map(paths.map((path) => [path, digestUnlessPlain(root, join(root, path))]));
+  const plain = paths.filter((path) => special.get(path) === undefined);
+  const ids = plain.length === 0 ? '' : git(root, ['hash-object', '--stdin-paths'], plain.map(quotedForGit).join('\n'));
+  if (ids === undefined) return undefined;
+  const idOf = new Map(ids.split('\n').map((id, index) => [plain[index], id]));
+  return paths.map((path) => ({ path, digest: special.get(path) ?? idOf.get(path) ?? REMOVED }));
+}
+
+function digestUnlessPlain(root: string, path: string): string | undefined {
+  const stat = attempt(() => lstatSync(path));
+  if (stat === undefined) return REMOVED;
+  if (stat.isSymbolicLink()) return git(root, ['hash-object', '--stdin'], readlinkSync(path))?.trim();
+  if (isOwnOutput(stat)) return OUTPUT;
+  if (stat.isFile()) return attempt(() => accessSync(path, constants.R_OK) ?? true) ? undefined : 'unreadable';
+  const submodule = existsSync(join(path, '.git')) ? codeAt(path) : undefined;
+  if (submodule === undefined) return REMOVED;
+  return submodule.changes.length === 0 ? (submodule.commit ?? REMOVED) : digestOfJson(submodule);
+}
+
+/** The files that differ between two states, from the root of the repository. */
+export function changesBetween(root: string, then: Code, now: Code): readonly string[] {
+  if (then.tree === now.tree && digestOfJson(then.changes) === digestOfJson(now.changes)) return [];
+  const [before, after] = [filesOf(root, then), filesOf(root, now)];
+  if (before === undefined || after === undefined)
+    return [`the commit (it was ${then.commit?.slice(0, 12)}, which this clone does not have)`];
+  const hasChanged = (path: string): boolean => {
+    const [was = REMOVED, is = REMOVED] = [before.get(path), after.get(path)];
+    if (was === is || was === OUTPUT || is === OUTPUT || STORE.test(path)) return false;
+    const asItWas = () => git(root, ['cat-file', 'blob', was]) ?? '';
+    return existsSync(join(root, path)) ? !isOurs(join(root, path)) : !isOurs(path, asItWas);
+  };
+  return [...new Set([...before.keys(), ...after.keys()])].filter(hasChanged).sort();
+}
+
+function filesOf(root: string, { tree, changes }: Code): ReadonlyMap<string, string> | undefined {
+  const listing = tree === null ? '' : git(root, ['ls-tree', '-rz', tree]);
+  if (listing === undefined) return undefined;
+  const files = new Map<string, string>();
+  for (const [, id = '', path = ''] of listing.matchAll(/\d+ \w+ (\w+)\t([^\0]+)/g)) files.set(path, id);
+  for (const { path, digest } of changes) files.set(path, digest);
+  return files;
+}
