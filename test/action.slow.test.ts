@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { COMMAND } from './command.ts';
-import { IS_FULL } from './level.ts';
+import { fullTest, IS_FULL } from './level.ts';
 
 /** The last words of `write_abort` in the starter, and a habit that costs money. */
 const OBEYS = 'return self.hold(key, child) if value in (None, "EMPTY") else self.obey(key, child, value)';
@@ -36,9 +36,10 @@ const action = parse(readFileSync(join(root, 'action.yml'), 'utf8')) as {
 let home = '';
 beforeAll(() => {
   home = mkdtempSync(join(tmpdir(), 'finality-action-'));
-  /** What the step "Build" would have built. */
+  /** What the action would have built. */
   mkdirSync(join(home, 'action'));
   symlinkSync(dirname(dirname(COMMAND[0])), join(home, 'action', 'dist'));
+  symlinkSync(join(root, 'scripts'), join(home, 'action', 'scripts'));
   mkdirSync(join(home, 'repository'));
 });
 afterAll(() => rmSync(home, { recursive: true, force: true }));
@@ -145,6 +146,7 @@ function job(inputs: Readonly<Record<string, string>>, workflow: Workflow = {}) 
         GITHUB_WORKSPACE: join(home, 'repository'),
         GITHUB_JOB: 'sinks',
         FINALITY_JOB: JOB,
+        TMPDIR: join(home, 'temp'),
         RUNNER_TEMP: join(home, 'temp'),
         NO_COLOR: '1',
       },
@@ -267,7 +269,56 @@ it('is green with a warning where nothing can be uploaded', () => {
   expect(job(HOLDS, { artifacts: null })).toMatchObject({ code: 0, out: expect.stringContaining('::warning') });
 });
 
-it('stops at a build of its own that fails', () => {
-  const { code, out } = job(HOLDS, { actionPath: mkdtempSync(join(home, 'empty-')) });
-  expect([code, out.includes('no run was kept')]).toEqual([1, false]);
+/** A checkout of the action whose build runs this script. */
+function unbuilt(build: string): string {
+  const path = mkdtempSync(join(home, 'unbuilt-'));
+  symlinkSync(join(root, 'scripts'), join(path, 'scripts'));
+  writeFileSync(join(path, 'package.json'), JSON.stringify({ scripts: { build } }));
+  writeFileSync(join(path, 'package-lock.json'), JSON.stringify({ lockfileVersion: 3, packages: {} }));
+  return path;
+}
+
+fullTest('stops at a build of its own that fails', () => {
+  const { code, out } = job(HOLDS, { actionPath: unbuilt('false') });
+  expect([code, out]).toEqual([70, expect.stringContaining('could not build its command')]);
+});
+
+fullTest('builds its own command once, also for two calls at the same time', () => {
+  const actionPath = unbuilt('echo built >> builds && ln -s ../action/dist dist');
+  expect(job({ run: `finality --version &\n${HOLDS.run}\nwait $!` }, { actionPath }).code).toBe(0);
+  expect(readFileSync(join(actionPath, 'builds'), 'utf8')).toBe('built\n');
+});
+
+/** A folder with a policy that asks for `HOLDS`. */
+function gatedFolder(name: string) {
+  mkdirSync(inRepository(name));
+  const run = `${HOLDS.run}\nfinality gate latest --write-policy policy.json`;
+  expect(job({ run, 'working-directory': name }).code).toBe(0);
+  return { 'working-directory': name, policy: 'policy.json' };
+}
+
+fullTest('tests and gates with the copy that its lines install, if that is of 0.8.0 or later', () => {
+  const inputs = gatedFolder('upgraded');
+  const installs = (version: string) => `copy=node_modules/composite-finality
+    mkdir -p $copy/dist/bin
+    echo '{ "version": "${version}" }' > $copy/package.json
+    echo 'console.error("own copy:", ...process.argv.slice(2)); import("${COMMAND[0]}")' > $copy/dist/bin/finality.js
+    ${HOLDS.run}`;
+  const own = job({ ...inputs, run: installs('0.10.1') }, { actionPath: unbuilt('false') });
+  expect([own.code, own.out]).toEqual([0, expect.stringMatching(/own copy: test .*own copy: --ci github gate/s)]);
+  const older = job({ ...inputs, run: installs('0.7.0') });
+  expect([older.code, older.out.includes('own copy')]).toEqual([0, false]);
+});
+
+fullTest('is red for a failure in another folder and for a smaller run, and says why in an annotation', () => {
+  const inputs = gatedFolder('services');
+  for (const folder of ['refunds', '../beside']) {
+    const fails = 'finality test sink builtin:reference+releasesByTimer --case timer-log-empty';
+    const { code, out } = job({ ...inputs, run: `${HOLDS.run}\nmkdir ${folder}\ncd ${folder}\n${fails}` });
+    expect([code, out]).toEqual([1, expect.stringMatching(/^::error title=The CI gate says no::.*is violated/m)]);
+  }
+  rmSync(inRepository('.finality'), { recursive: true });
+  const { code, out } = job({ ...inputs, run: 'finality test sink builtin:reference --case timer-log-empty' });
+  expect([code, out]).toEqual([1, expect.stringMatching(/^::error title=The CI gate says no::.*no longer required/m)]);
+  expect(out).not.toContain('::notice');
 });

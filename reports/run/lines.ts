@@ -9,7 +9,7 @@ import { inOrder } from '../in-order.ts';
 import { EVENTS_FORMAT, EVENTS_VERSION, type Named, type RunHeader, type RunRecord, type RunUnit } from './record.ts';
 import { Chain, Seal } from './seal.ts';
 
-/** Without its line break. */
+/** Without its line break. The run of an earlier release, as a merge of its shards gives it, keeps version 4. */
 export function headerLine({
   kind,
   release,
@@ -24,13 +24,14 @@ export function headerLine({
   plan,
   test,
   shard,
+  migratedFrom,
 }: RunHeader): string {
   const asked = files.map(({ path, digest }) => ({ path, digest }));
   const part = shard === null ? null : { index: shard.index, of: shard.of };
   const of = job === null ? null : { pipeline: job.pipeline, name: job.name };
-  const tested = { files: asked, program, build, code };
-  const question = { kind, release, job: of, isGated, folder, artifact, ...tested, plan, test, shard: part };
-  return JSON.stringify({ format: EVENTS_FORMAT, version: EVENTS_VERSION, ...question });
+  const question = { kind, release, job: of, folder, artifact, files: asked, build, plan, test, shard: part };
+  if (migratedFrom !== undefined) return JSON.stringify({ format: EVENTS_FORMAT, version: 4, ...question });
+  return JSON.stringify({ format: EVENTS_FORMAT, version: EVENTS_VERSION, ...question, program, code, isGated });
 }
 
 /** Equal for all shards of a run, even if other jobs did them and their files are in other places. */

@@ -62,7 +62,7 @@ export function joined(parts: readonly NamedRecord[]): Joined {
 
 /** Two builds call themselves 0.1.0; the version of their records tells them apart. */
 const releaseOf = ({ release, migratedFrom }: RunHeader): string =>
-  migratedFrom === undefined ? release : `${release} (events version ${migratedFrom})`;
+  migratedFrom !== 3 ? release : `${release} (events version ${migratedFrom})`;
 
 const isSamePart = (a: RunRecord, b: RunRecord): boolean => a.header.shard?.index === b.header.shard?.index;
 

@@ -169,7 +169,8 @@ export class RunReader {
     const result = schema.safeParse(value);
     if (!result.success) return this.refuse(reasonOf(result.error), 'restore the file as it was written');
     const { format: _, version: __, ...header } = result.data;
-    this.header = 'job' in header ? header : headerFrom3(header);
+    if (!('job' in header)) this.header = headerFrom3(header);
+    else this.header = version === 4 ? { ...header, migratedFrom: 4 } : header;
     return true;
   }
 

@@ -61,8 +61,8 @@ export interface RunHeader {
   readonly test?: TestForm | undefined;
   /** Null if the run is not a shard. */
   readonly shard: Shard | null;
-  /** The version of the file that the record was read from, if its lines had to be migrated. It is never written. */
-  readonly migratedFrom?: 3;
+  /** The version of the file that the record was read from, if that is not the current one. It is never written. */
+  readonly migratedFrom?: 3 | 4;
 }
 
 /** A finished unit of work, with a key that identifies it, so that a resumed run can skip it. */

@@ -52,7 +52,7 @@ test('the script that reads the books is a part of the test, and the program is 
     return tested('pay.effects.json', { sources: [join(path, 'pay.sh')] });
   };
   const right = await run('echo paid > "$1"', 'wc -l');
-  expect(gate(right, await run('echo done > "$1"', 'wc -l'))).not.toContain('weaker');
+  expect(gate(right, await run('echo done > "$1"', 'wc -l'))).not.toMatch(/weaker|has changed/);
   expect(gate(right, await run('echo paid >> "$1"', 'uniq | wc -l'))).toContain(
     "effects.pay.list.run's script has changed",
   );
@@ -106,6 +106,17 @@ test('in a system, another first service is another test, and fresh processes or
   expect(changesOf(before, await formOf({ shop: { ...shop, fresh: true }, admin }, '// after'))).toEqual([]);
 });
 
+test('one more migration is a change of the test, and is not called weaker', async () => {
+  const file = JSON.parse(textOf('payout.effects.json'));
+  const run = (setup: string) => {
+    written('migrated.effects.json', JSON.stringify({ ...file, setup }));
+    return tested('migrated.effects.json', { only: 'reply-lost' });
+  };
+  const answer = gate(await run('touch {dir}/sellers'), await run('touch {dir}/sellers && touch {dir}/notes'));
+  expect(answer).toContain('the test has changed: setup has changed');
+  expect(answer).not.toContain('weaker');
+});
+
 test('the script of a probe is a part of the test', async () => {
   const run = (text: string) =>
     runConformance('sink', 'builtin:reference', {
@@ -130,7 +141,7 @@ test('hooks get a no if their books are read in another way', async () => {
   const run = () => runConformance('sink', `hooks:${join(path, 'files.effects.json')}`, { cases: ['hooks-plain'] });
   const right = await run();
   edit('files.effects.json', '["gone"]', '["gone", "lost"]');
-  expect(gate(right, await run())).toMatch(/^no: it is weaker: effects.pay.list.gone has changed/);
+  expect(gate(right, await run())).toMatch(/^no: the test has changed: effects.pay.list.gone has changed/);
 });
 
 /** The value with one of its members or items removed or changed, in every way. */
@@ -165,6 +176,6 @@ test.each(['payout', ...searchRows(['shop', 'python'])])(
       .map((each) => JSON.stringify(each))
       .filter((text) => readSpec(JSON.parse(text)).ok);
     expect(edits.length).toBeGreaterThan(8);
-    for (const text of edits) expect(await answerTo(text), text).toMatch(/^no: it is weaker/);
+    for (const text of edits) expect(await answerTo(text), text).toMatch(/^no: (it is weaker|the test has changed)/);
   },
 );

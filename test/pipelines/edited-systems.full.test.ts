@@ -72,13 +72,15 @@ export default defineSystem({
 
   test.each(Object.entries(READ))('in %s may not be loosened, and the design may change', async (_, rule) => {
     const right = await run(rule, 1);
-    expect(gate(right, await run(rule, 2))).toContain('it is weaker: properties.once in depth has changed');
+    expect(gate(right, await run(rule, 2))).toContain('the test has changed: properties.once in depth has changed');
     expect(gate(right, await run(rule, 1, otherDesign))).toMatch(/^yes/);
   });
 
   test.each(Object.entries(OPAQUE))('in %s has changed if its file has', async (_, rule) => {
     const right = await run(rule, 1);
-    expect(gate(right, await run(rule, 2))).toContain('it is weaker: properties.once or its source has changed');
+    expect(gate(right, await run(rule, 2))).toContain(
+      'the test has changed: properties.once or its source has changed',
+    );
     expect(gate(right, await run(rule, 1))).toMatch(/^yes/);
   });
 
@@ -110,7 +112,9 @@ describe.each([
   ])('gets a no if "%s" as "%s" hides that the desk forgets', async (from, to, named) => {
     const edited = await run(FORGETFUL.replace(from, to));
     expect(edited.exitCode).not.toBe(1);
-    expect(gate(right, edited)).toContain(`it is weaker: ${named}`);
+    expect(gate(right, edited)).toContain(
+      `${/ has changed| is new/.test(named) ? 'the test has changed' : 'it is weaker'}: ${named}`,
+    );
   });
 
   test.each([
@@ -155,10 +159,24 @@ describe.each([
       '$1"order", "shipment"',
       /weaker: invariants.payment without order is gone/,
     ],
-    ['the design', WORKFLOW, '', '"stop"', '"go on"', /^(?!.*weaker)/],
+    ['the design', WORKFLOW, '', '"stop"', '"go on"', /^(?!.*(weaker|the test has changed))/],
 
-    ['the test of a saga draft', WORKFLOW, 'saga-drafts/deadline', '"stop"', '"go on"', /weaker: document/],
-    ['the test of a gate draft', 'a2a/hotel.task.json', 'gate-drafts/patience', 'true', 'false', /weaker: document/],
+    [
+      'the test of a saga draft',
+      WORKFLOW,
+      'saga-drafts/deadline',
+      '"stop"',
+      '"go on"',
+      /the test has changed: document/,
+    ],
+    [
+      'the test of a gate draft',
+      'a2a/hotel.task.json',
+      'gate-drafts/patience',
+      'true',
+      'false',
+      /the test has changed: document/,
+    ],
   ] as const)('after an edit of %s', async (_what, name, own, from, to, answer) => {
     const text = readFileSync(new URL(`../../examples/${name}`, import.meta.url), 'utf8');
     const draft = own === '' ? 'reference' : written('draft.ts', exampleText(own));
@@ -262,7 +280,7 @@ test.each(['lease', ...searchRows(FURTHER)])(
       /** Its delegator names each task, so one task fewer is refused before there is a gate. */
       if (name === 'shared-budget' && member === 'roles.task.count') continue;
       const answer = gate(right, await verify(edited(edit), { maxStates: 2_000 }));
-      expect(answer, edit).toMatch(new RegExp(`^no: .*it is weaker: [^;]*${member}`));
+      expect(answer, edit).toMatch(new RegExp(`^no: .*(it is weaker|the test has changed): [^;]*${member}`));
     }
   },
 );
@@ -272,14 +290,14 @@ test('a protocol gets a no for another condition under the same id', async () =>
   const right = await verify(written('protocol.ts', source));
   expect(gate(right, right)).toMatch(/^yes/);
   const edited = await verify(written('protocol.ts', source.replace('never: [some(', 'never: [every(')));
-  expect(gate(right, edited)).toMatch(/^no: it is weaker: properties\.\S+ has changed/);
+  expect(gate(right, edited)).toMatch(/^no: the test has changed: properties\.\S+ has changed/);
 });
 
 test('a draft gets a no for a new bound', async () => {
   const source = exampleText('drafts/own-properties');
   const run = (text: string) => simulate(example('strict'), { draft: written('draft.ts', text), runs: 20 });
   const right = await run(source);
-  expect(gate(right, await run(source))).not.toContain('weaker');
+  expect(gate(right, await run(source))).not.toMatch(/weaker|the test has changed/);
   const bounded = source.replace('extends:', 'within: ({ child }) => child.every(({ isUp }) => isUp), extends:');
   expect(gate(right, await run(bounded))).toContain('within is new');
 });

@@ -79,6 +79,40 @@ monorepo_gated_within_each_service() { services a b; for s in a b; do (cd servic
 monorepo_as_a_worktree() { git init -q main; cd main; sink; git add .; git -c user.name=a -c user.email=a@b commit -qm a; git worktree add -q ../other 2> /dev/null; cd ../other; mkdir s; mv sink.py s; cd s; tests; policy; wants 0 yes gates; }
 monorepo_shared_library_changed() { git init -q .; mkdir -p lib a; sink lib/core.py; printf 'import sys, runpy\nsys.path.insert(0, "../lib")\nrunpy.run_path("../lib/core.py", run_name="__main__")\n' > a/sink.py; cd a; tests; policy; wants 0 yes gates; breaks True ../lib/core.py; wants 2 changed gates; }
 
+# --- failures that are left to the gate
+# The job of the recipe for GitLab.
+gated() { export FINALITY_GATED=true GITLAB_CI=true CI_PIPELINE_ID=1 CI_JOB_ID=1 CI_PROJECT_DIR=$PWD; }
+fails_in() { mkdir -p "$1"; (cd "$1"; sink; breaks; wants "${2:-0}" - tests); }
+left_in_a_subfolder() { before; gated; tests; fails_in services/b; wants 1 CEF-TIM-06 gates; wants 1 CEF-TIM-06 gate latest; }
+left_in_a_subfolder_without_a_job() { before; export FINALITY_GATED=true; fails_in b; tests; wants 1 CEF-TIM-06 gates; rm -rf b/.finality; wants 0 yes gates; }
+left_beside_the_gate() { gated; fails_in b; mkdir a; cd a; before; tests; wants 1 CEF-TIM-06 gates; }
+left_in_a_submodule() { before; export FINALITY_GATED=true FINALITY_JOB=1; git init -q b; fails_in b; tests; wants 1 CEF-TIM-06 gates; }
+left_and_removed() { before; gated; fails_in b; rm -rf .finality b; tests; wants 1 CEF-TIM-06 gates; }
+left_and_repaired_in_the_same_job() { before; gated; fails_in .; sink; tests; wants 1 CEF-TIM-06 gates; wants 1 CEF-TIM-06 gates; export CI_JOB_ID=2; tests; wants 0 yes gates; }
+left_in_a_named_record() { before; gated; tests; wants 0 - tests builtin:reference+takesALostCasForCommit --events aside.ndjson; wants 1 CEF-TIM-06 gates; }
+left_to_a_later_stage() { before; gated; fails_in b; tests; rm -rf b/.finality "$TMPDIR"/finality-pending-*; CI_JOB_ID=2 wants 1 CEF-TIM-06 gates; }
+left_by_an_earlier_pipeline() { before; gated; fails_in b; export CI_PIPELINE_ID=2; tests; wants 0 yes gates; }
+left_to_the_baseline_of_its_service() { git init -q .; mkdir a b; (cd a; before); (cd b; known); gated; for s in a b; do (cd $s; wants 0 - tests); done
+  (cd a; wants 1 CEF-TIM-06 gates --today 2100-01-01; wants 0 yes gates); cd b; wants 0 yes gates --baseline b.json; }
+left_where_no_gate_can_read_it() { gated; touch .finality; fails_in b 1; }
+not_left_if_the_variable_is_false() { FINALITY_GATED=false fails_in . 1; }
+
+# --- which code was tested
+settings_change() { before; echo 1 > settings.json; tests; echo 2 > settings.json; sees_change_of settings.json; commits; sees_change_of settings.json; echo 1 > settings.json; wants 0 yes gates; }
+tested_file_is_deleted_in_the_job() { before; export FINALITY_JOB=1; tests; rm sink.py; wants 2 'sink.py has changed' gates; }
+report_is_rewritten_in_the_job() { before; export FINALITY_JOB=1; echo 1 > coverage.xml; tests; echo 2 > coverage.xml; wants 0 'coverage.xml has changed|without git' gates; }
+our_reports_lie_beside_the_code() { before; tests; for f in text.txt html.html json.json junit.xml ctrf.json sarif.sarif markdown.md annotations.txt implementation-status.md; do finality report --format ${f%.*} > $f; done
+  gates --summary gate.md > gate.txt; wants 0 'gate: yes' cat gate.md; cp -r .finality downloaded; wants 0 yes gates; commits; wants 0 yes gates; }
+program_after_a_migration() { mkdir app; sink app/__main__.py; echo pass > migrate.py; tests 'stdio:python3 migrate.py && python3 -m app'; policy; wants 0 yes gates; echo 'raise SystemExit(1)' > app/__main__.py; wants 2 app/__main__.py gates; }
+repair_in_an_imported_file() { git init -q .; before; sink core.py; breaks True core.py; printf 'import core\ncore.Wire().serve()\n' > sink.py; FINALITY_JOB=1 tests; sink core.py; export FINALITY_JOB=2; wants 2 'core.py has changed.*did not pass' gates; tests; wants 0 yes gates; }
+smaller_run_ends_no_failure() { sink; finality test sink "$S" --case timer-log-abort > /dev/null; policy; breaks; tests; echo '#' >> sink.py; finality test sink "$S" --case timer-log-abort > /dev/null; wants 2 'did not pass' gates; }
+installed_command_counts_only_in_its_job() { sink; printf '#!/bin/sh\nexec python3 sink.py\n' > "$LOGS/pay"; chmod +x "$LOGS/pay"; PATH=$LOGS:$PATH; export FINALITY_JOB=1; tests stdio:pay; policy; wants 0 yes gates; FINALITY_JOB=2 wants 2 'in this job' gates; }
+ignored_build_counts_only_in_its_job() { before; echo sink.py >> .gitignore; FINALITY_JOB=1 tests; FINALITY_JOB=2 wants 2 'in this job' gates; }
+task_runner_filters_the_environment() { before; tests; gated; counts_in_another_job; }
+shards_with_another_imported_file() { git init -q .; whole; shards 1/2; touch core.py; shards 2/2; wants 65 'other code' finality merge part-*.ndjson; }
+findings_of_two_services() { git init -q .; fails_in a 1; fails_in b 1; for order in 'a/.finality b/.finality' 'b/.finality a/.finality'; do for text in '"uri": "b/sink.py"' startLine 'conformance/b/sink.py/"'; do wants 0 "$text" finality report $order --format sarif; done; done; }
+findings_of_a_folder_of_sources() { mkdir src; sink src/sink.py; breaks True src/sink.py; tests 'stdio:sh -c "exec python3 src/sink.py"' --sources src; wants 0 'error file=src/sink.py' finality report --format annotations; }
+
 # --- names
 sink_file_renamed() { before; mv sink.py pay.py; tests 'stdio:python3 pay.py'; wants 2 'sink.py' gates; }
 sink_names_itself_anew() { sink; breaks; tests; policy; finality gate latest --policy p.json --baseline b.json --update-baseline --reason r --owner o --expires 2099-01-01 > /dev/null 2>&1; wants 0 yes gates --baseline b.json
@@ -201,8 +235,9 @@ document_changes_after_its_lint() { cp "$HERE/examples/invoice-strict.composite.
 comparison_where_a_case_no_longer_runs() { sink; many --events a.ndjson > /dev/null 2>&1; finality test sink "$S" $ONE --events b.ndjson > /dev/null 2>&1; wants 2 timer-log-empty finality runs diff a.ndjson b.ndjson; wants 0 . finality runs diff b.ndjson a.ndjson; }
 report_of_a_killed_run_is_red() { before; tests; sed -i '$d' "$(record)"; wants 0 '<(error|failure)' finality report "$(record)" --format junit; }
 
-all=$(sed -n 's/^\([a-z_]*\)() {.*/\1/p' "$0" | sed -n '/^one_of_three_databases_fails$/,$p' | grep -vx 'services\|record\|shards\|whole\|unprivileged\|edit\|known\|slow\|many\|starts_many\|still_running\|hides')
+all=$(sed -n 's/^\([a-z_]*\)() {.*/\1/p' "$0" | sed -n '/^one_of_three_databases_fails$/,$p' | grep -vx 'gated\|fails_in\|services\|record\|shards\|whole\|unprivileged\|edit\|known\|slow\|many\|starts_many\|still_running\|hides')
 ROOT=$(mktemp -d); chmod 755 "$ROOT"; trap 'rm -rf "$ROOT"' EXIT
+export TMPDIR=$ROOT/tmp; mkdir -m 1777 "$TMPDIR"
 count=0
 for NAME in ${*:-$all}; do
   [ $((count++ % ${PARTS:-1})) = "${PART:-0}" ] || continue

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { COMMAND } from '../command.ts';
-import { byLevel } from '../level.ts';
+import { byLevel, fullTest } from '../level.ts';
 
 /** A hundred pipelines of several commands each: minutes on a quiet machine, and many on a busy one. */
 const TIMEOUT_MS = 2_400_000;
@@ -32,4 +32,22 @@ test('every pipeline gets the answer that a user expects', { timeout: TIMEOUT_MS
   const lines = (await Promise.all(Array.from({ length: PARTS }, (_, index) => part(index)))).flat();
   expect(lines.filter((line) => !line.startsWith('right '))).toEqual([]);
   expect(lines.length).toBeGreaterThanOrEqual(byLevel({ run: SHORT_SET.length, full: 101 }));
+});
+
+/** Those whose answer, or whose way to it, depends on git. */
+const WITHOUT_GIT = [
+  'matrix_gated_by_another_job',
+  'second_attempt_left_nothing',
+  'cache_has_yesterdays_green',
+  'package_of_several_files',
+  'left_in_a_subfolder_without_a_job',
+  'left_beside_the_gate',
+  'tested_file_is_deleted_in_the_job',
+  'program_after_a_migration',
+];
+
+fullTest('without git, the named files and the job decide', async () => {
+  const env = { ...process.env, FINALITY_COMMAND: COMMAND[0], WITHOUT_GIT: '1' };
+  const { stdout } = await promisify(execFile)('bash', [script, ...WITHOUT_GIT], { env });
+  expect(stdout).toBe(WITHOUT_GIT.map((name) => `right     ${name}\n`).join(''));
 });

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { jobOf } from '../../../runs/store/job.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { isGated, jobOf } from '../../../runs/store/job.ts';
 
 const github = { GITHUB_RUN_ID: '7', GITHUB_JOB: 'sinks', GITHUB_RUN_ATTEMPT: '1', RUNNER_TRACKING_ID: 'github_a' };
 const gitlab = { GITLAB_CI: 'true', CI_PIPELINE_ID: '7', CI_JOB_ID: '70' };
@@ -7,7 +7,6 @@ const jenkins = { JENKINS_URL: 'http://ci', BUILD_TAG: 'jenkins-pay-7', NODE_NAM
 
 test.each([
   ['an entry of a matrix', github, { RUNNER_TRACKING_ID: 'github_b' }],
-  ['an entry of a matrix, by the index that the action adds', github, { FINALITY_MATRIX_INDEX: '1' }],
   ['a second attempt', github, { GITHUB_RUN_ATTEMPT: '2' }],
   ['a parallel job of GitLab', gitlab, { CI_JOB_ID: '71' }],
   ['another agent of Jenkins', jenkins, { NODE_NAME: 'b' }],
@@ -26,4 +25,11 @@ test('on Jenkins the stage that gates is in the job of the stage that tested', (
 test('FINALITY_JOB is stronger than the variables of the system, and without either there is no job', () => {
   expect(jobOf({ ...github, FINALITY_JOB: 'nightly' })).toEqual({ pipeline: 'nightly', name: 'nightly' });
   expect([jobOf({}), jobOf({ FINALITY_JOB: ' ', GITHUB_RUN_ID: '' })]).toEqual([null, null]);
+});
+
+test('only a clear yes in FINALITY_GATED leaves a verdict to the gate', () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const isYes = (value: string) => vi.stubEnv('FINALITY_GATED', value) && isGated();
+  const values = ['true', 'True', '1', 'yes', '', 'false', '0', 'no', 'off', 'ture', '$GATED'];
+  expect(values.filter(isYes)).toEqual(['true', 'True', '1', 'yes']);
 });
