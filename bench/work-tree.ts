@@ -51,7 +51,7 @@ function msOf(work: () => unknown): number {
 
 function measure(name: string, work: () => unknown): void {
   const [status, ours] = [msOf(() => git('status')), msOf(work)];
-  console.log(`${name}: ${ours} ms, git status ${status} ms, ratio ${(ours / status).toFixed(2)}`);
+  process.stdout.write(`${name}: ${ours} ms, git status ${status} ms, ratio ${(ours / status).toFixed(2)}\n`);
 }
 
 try {

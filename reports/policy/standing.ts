@@ -5,7 +5,7 @@ import { isSameJob, type Job, jobText, type NamedRecord } from '../run/index.ts'
 export interface Since {
   /** Of the files that it names. */
   readonly changed: readonly string[];
-  /** What git says of all files. Absent if the run or the gate had no git. */
+  /** What git says of the other files. Absent if the run or the gate had no git. */
   readonly repository?: { readonly changed: readonly string[]; readonly namesTrackedFile: boolean } | undefined;
   /**
    * Files that cannot be compared because they are not here: the run was on another machine, or its build exists only
@@ -54,7 +54,7 @@ export function standingOf(run: GivenRun, job: Job | null): Standing {
   const { header } = record;
   const isOfThisJob = job !== null && isSameJob(header.job, job);
   /** The steps of a job write reports and other files, so there only a named file makes a run outdated. */
-  const changed = run.changed.length > 0 || isOfThisJob ? run.changed : (repository?.changed ?? []);
+  const changed = isOfThisJob ? run.changed : [...new Set([...run.changed, ...(repository?.changed ?? [])])];
   if (changed.length > 0) return { kind: 'outdated', why: `${haveChanged(changed)} ${path}: run it again` };
   if (otherRelease !== undefined) {
     const why = `${path} is of finality ${otherRelease}, which judged other things than this gate's ${run.gateRelease ?? 'release'}: test and gate with the same release`;

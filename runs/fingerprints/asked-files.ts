@@ -64,6 +64,20 @@ function placesOf(record: string, header: RunRecord['header']): readonly string[
 export const inputsOf = (record: string, { header }: RunRecord): readonly string[] =>
   placesOf(record, header).flatMap((place) => header.files.map(({ path }) => resolve(place, path)));
 
+/** The paths for which `since` answers: where it finds each file, and where that file would lie if its folder had not moved. */
+export function comparedPaths(record: string, { header }: RunRecord): ReadonlySet<string> {
+  const places = placesOf(record, header);
+  const origin = resolve(repositoryRoot() ?? '', header.folder ?? '');
+  return new Set(
+    header.files.flatMap(({ path }) => {
+      const found = places.map((place) => resolve(place, path)).find(existsSync);
+      if (found === undefined || isFolder(found)) return [];
+      const hasMoved = !existsSync(origin) && found === resolve(dirname(record), '../..', path);
+      return hasMoved ? [found, resolve(origin, path)] : [found];
+    }),
+  );
+}
+
 /** What became of a run's files, and of the release that judged them. */
 export function since(record: string, { header }: RunRecord): Since {
   const places = placesOf(record, header);

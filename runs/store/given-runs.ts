@@ -17,7 +17,7 @@ import {
 } from '../../reports/index.ts';
 import type { Code } from '../../reports/run/identity.ts';
 import { namesIn } from '../files.ts';
-import { otherFilesOf, since } from '../fingerprints/asked-files.ts';
+import { comparedPaths, otherFilesOf, since } from '../fingerprints/asked-files.ts';
 import { isOurs } from '../fingerprints/own-files.ts';
 import { folderInRepository, isTracked, repositoryRoot } from '../fingerprints/repository.ts';
 import { isBelow } from '../fingerprints/target-files.ts';
@@ -43,6 +43,8 @@ export class GivenRuns {
   constructor(records: readonly NamedRecord[], policy: string) {
     this.policyFolder = dirname(policy);
     this.pending = pendingRecords()
+      /** Another job on this machine may have used a later release. */
+      .filter(({ isSpare, path }) => !isSpare || readRun(path).ok)
       .map((each) => ({ ...each, record: runFrom(each.path).record }))
       .filter(({ isSpare, record: { header } }) => {
         if (header.job === null) return true;
@@ -111,7 +113,8 @@ export class GivenRuns {
     };
   }
 
-  private inRepository({ path, record: { header } }: NamedRecord): Since['repository'] {
+  private inRepository({ path, record }: NamedRecord): Since['repository'] {
+    const { header } = record;
     /** A record below the gate's folder may be of a submodule. One from elsewhere must be of the gate's own code. */
     const around = repositoryRoot(dirname(resolve(path)));
     const root = isBelow(relative('', path)) ? around : (repositoryRoot() ?? around);
@@ -121,7 +124,10 @@ export class GivenRuns {
     if (now === undefined) return undefined;
     const named = header.program ?? header.files.map((file) => file.path);
     const namesTrackedFile = named.some((file) => isTracked(root, resolve(root, header.folder ?? '', file)));
-    return { changed: changesBetween(root, header.code, now), namesTrackedFile };
+    /** A named file is compared by its own digest, which is the same for the line ends of every system. */
+    const compared = comparedPaths(path, record);
+    const changed = changesBetween(root, header.code, now).filter((file) => !compared.has(join(root, file)));
+    return { changed, namesTrackedFile };
   }
 }
 

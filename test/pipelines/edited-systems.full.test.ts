@@ -113,7 +113,7 @@ describe.each([
     const edited = await run(FORGETFUL.replace(from, to));
     expect(edited.exitCode).not.toBe(1);
     expect(gate(right, edited)).toContain(
-      `${/ has changed| is new/.test(named) ? 'the test has changed' : 'it is weaker'}: ${named}`,
+      `${named === 'within is new' ? 'it is weaker' : 'the test has changed'}: ${named}`,
     );
   });
 

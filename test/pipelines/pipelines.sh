@@ -69,8 +69,9 @@ cache_is_restored_over_todays_record() { # a cache step that comes after the tes
 cache_is_restored_over_todays_red_record() { before; breaks '__import__("os").environ["D"] == "2"'; D=1 FINALITY_JOB=monday tests; cp -r .finality cache; rm -rf .finality; export FINALITY_JOB=tuesday D=2; tests; cp -r cache/. .finality; wants '1|2' . gates; }
 
 # --- monorepos
-services() { git init -q .; for s in "$@"; do mkdir -p services/$s; sink services/$s/sink.py; (cd services/$s; tests); done; }
+services() { git init -q .; for s in "$@"; do mkdir -p services/$s; sink services/$s/sink.py; done; for s in "$@"; do (cd services/$s; tests); done; }
 monorepo() { services a b; policy services/*/$RUNS; wants 0 yes gate services/*/$RUNS; }
+monorepo_gets_a_service_after_the_test() { services a; services b; cd services/a; policy; wants 2 services/b/sink.py gates; }
 monorepo_one_did_not_run() { services a b; policy services/*/$RUNS; rm -rf services/b/.finality; wants 2 services/b gate services/*/$RUNS; }
 monorepo_one_fails() { services a b; policy services/*/$RUNS; rm -rf services/*/.finality; breaks True services/b/sink.py; for s in a b; do (cd services/$s; tests); done; wants 1 services/b gate services/*/$RUNS; }
 monorepo_one_twice() { services a b; policy services/*/$RUNS; rm -rf services/b/.finality; cp -r services/a/.finality services/b; wants 2 services/b gate services/*/$RUNS; }

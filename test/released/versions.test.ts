@@ -63,7 +63,7 @@ const VERSIONS: Readonly<Record<string, Readonly<Record<string, number | string>
     'contract of coordinator': '0.3',
   },
   '0.8.0': {
-    events: 4,
+    events: 5,
     'task-failure': 2,
     effects: 3,
     'contract of sink': '0.3',

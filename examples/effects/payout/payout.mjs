@@ -1,4 +1,4 @@
-// A job that pays a seller, with a bug that pays twice. docs/guides/pipeline.md puts a gate in front of it.
+// A job that pays a seller, with a bug that pays twice.
 // Exit codes: 0 paid; 1 refused, and nothing was paid; 75 not known, so run the job again.
 const order = process.argv[2];
 
