@@ -148,11 +148,21 @@ const journalOfCorpus = (journal: Journal): Journal => ({
   keep: (key, value) => journal.keep(`corpus: ${key}`, value),
 });
 
+/** `--only` narrows the search, and a saved failure may need another fault. */
+function withoutSelection({ without = [], unselected = [], ...spec }: Spec): Spec {
+  return { ...spec, isSelected: false, without: without.filter((fault) => !unselected.includes(fault)) };
+}
+
 export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
   const replay = replayOf(plan);
   if (replay === undefined) return runPlan(plan, options);
   const journal = options.journal && journalOfCorpus(options.journal);
-  const replayed = await runPlan(replay, { ...options, journal, budgetMs: undefined });
+  const replayed = await runPlan(replay, {
+    ...options,
+    spec: withoutSelection(options.spec),
+    journal,
+    budgetMs: undefined,
+  });
   const maxFailures = options.maxFailures && options.maxFailures - replayed.schedules.length;
   return runPlan(plan, { ...options, maxFailures }, replayed);
 }
