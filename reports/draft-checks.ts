@@ -4,7 +4,7 @@
  */
 import type { FindingsResult, ReviewEvidence } from '../properties/results/findings.ts';
 import type { ControlResult, MatrixRow, MutationMatrixResult } from '../properties/results/matrix-result.ts';
-import type { ComparedVerdict, ComparisonResult, TellingSchedule } from '../properties/results/result.ts';
+import type { ClaimAnswer, ComparedVerdict, ComparisonResult, TellingSchedule } from '../properties/results/result.ts';
 import { counted } from './characters.ts';
 import type { Check, Evidence } from './check.ts';
 import { commandWith, quoted } from './evidence.ts';
@@ -12,8 +12,48 @@ import { commandWith, quoted } from './evidence.ts';
 /**
  * The comparison fails if the second draft is worse. A property that fails equally early in both is no reason to fail.
  */
-export function comparisonChecks(result: ComparisonResult): readonly Check[] {
-  const { drafts, properties, settings, schedules } = result;
+export const comparisonChecks = (result: ComparisonResult): readonly Check[] => [
+  ...claimChecks(result),
+  ...propertyChecks(result),
+];
+
+/** Theorem 1 is lost to a dishonest coordinator. No property stands for that. */
+export const isLostToLies = ({ coordinator, run, inBaseline }: ClaimAnswer): boolean =>
+  coordinator === 'dishonest' && run !== undefined && inBaseline !== true;
+
+/** An interruption has come before the other properties were compared. */
+export const hasOnlyClaims = ({ claims, settings }: ComparisonResult): boolean =>
+  claims !== undefined && settings.length === 0;
+
+/** Scripts read the count of checks, so a claim counts only where it says more than the check of its property. */
+function claimChecks(result: ComparisonResult): readonly Check[] {
+  const { drafts, claims = [] } = result;
+  const common = { suite: 'properties', subject: drafts[1] } as const;
+  const checks = claims
+    .filter((answer) => answer.required && (isLostToLies(answer) || answer.verdict === 'undecided'))
+    .map(
+      ({ claim, detail, run }): Check => ({
+        ...common,
+        name: `the claim "${claim}" is kept`,
+        required: true,
+        verdict: run === undefined ? 'not judged' : 'violated',
+        why: detail,
+        shows: run === undefined ? [] : [evidenceOfDifference(run, result)],
+      }),
+    );
+  const rest: Check = {
+    ...common,
+    name: 'all properties are compared',
+    required: true,
+    verdict: 'not judged',
+    why: 'it was interrupted',
+    shows: [],
+  };
+  return hasOnlyClaims(result) ? [...checks, rest] : checks;
+}
+
+function propertyChecks(result: ComparisonResult): readonly Check[] {
+  const { drafts, properties, settings, schedules, accepted = [] } = result;
   const [first, second] = drafts;
   const isWhole = settings.every(({ upTo }) => upTo[0] === null && upTo[1] === null);
   return properties.map(({ property, verdicts, change }): Check => {
@@ -30,7 +70,7 @@ export function comparisonChecks(result: ComparisonResult): readonly Check[] {
       suite: 'properties',
       subject: second,
       name: `${property} falls no sooner than in ${first}`,
-      required: now.claimed,
+      required: now.claimed && !accepted.includes(property),
       verdict: isWorse ? 'violated' : isOpen ? now.verdict : isWhole ? 'held' : 'not judged',
       why: `it falls ${falls(now)}, and in ${first} ${falls(before)}${seen}`,
       shows: isWorse ? telling.map((each) => evidenceOfDifference(each, result)) : [],

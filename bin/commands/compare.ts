@@ -1,12 +1,14 @@
-/** `finality compare A B`: what a change of a draft breaks and repairs, with the shortest schedule of each difference. */
+/** `finality compare A B`: whether the claims survive a change of a draft, and from which other rules it departs. */
 
 import { setImmediate } from 'node:timers/promises';
 import { Command } from 'commander';
 import type { Draft } from '../../model/composite/draft.ts';
-import type { ComparisonResult } from '../../properties/results/result.ts';
-import { comparisonText, withOptions } from '../../reports/index.ts';
-import { EXIT } from '../../runs/exit-code.ts';
+import { PROPERTIES } from '../../properties/registry.ts';
+import { COMPOSITE_THEOREMS, type Theorem } from '../../properties/theorems.ts';
+import { withOptions } from '../../reports/index.ts';
+import { claimLine, claimRunLines, departuresText } from '../../reports/text/claims.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
+import { acceptedFrom } from '../../runs/inputs/accepted.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
 import { boundsFrom } from '../../runs/inputs/exploration.ts';
 import { nameWith, type SettingOptions } from '../../runs/inputs/settings.ts';
@@ -15,20 +17,16 @@ import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import type { ComparisonOptions } from '../../sims/authors/compared-scenes.ts';
-import { compareDrafts, compareFamilyDrafts } from '../../sims/authors/comparison.ts';
-import { losingProofs } from '../../sims/prover/lost-proofs.ts';
-import type { Provable } from '../../sims/prover/proving.ts';
+import { compareInStages, compositeStages, familyStages, type Stages } from '../../sims/authors/comparison.ts';
+import { judgedIn } from '../../sims/authors/scenes.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
-import { defaultFaults, eachUpTo } from '../../sims/systems/composite/proved/faults.ts';
-import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../sims/workers/jobs.ts';
 import { type Reporting, setOption, typed, withReporting, withWorkers } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
-import { note, paint } from '../output/terminal.ts';
+import { note, paint, print } from '../output/terminal.ts';
 import { comparedSystems, compareSystems } from './compare-systems.ts';
 import { comparedFamilies } from './compared-families.ts';
 
@@ -36,11 +34,11 @@ interface CompareOptions extends Reporting, WorkerOptions, SettingOptions {
   readonly children?: string;
   readonly on?: string;
   readonly allow?: string;
+  readonly accept?: string;
   readonly maxStates: string;
 }
 
 const MAX_STATES = 200_000;
-const MAX_VIEWS = 1_000_000;
 
 export function compareCommand(): Command {
   const command = new Command('compare')
@@ -51,6 +49,10 @@ export function compareCommand(): Command {
       '--allow <list>',
       'the faults of one search, as for finality verify (default: one search for each kind of fault)',
     )
+    .option(
+      '--accept <list>',
+      'departures that you mean, which then do not set the exit code: ids of rules, or dishonest-coordinator',
+    )
     .addOption(setOption())
     .option('--on <file>', 'for drafts of the gate or of sagas: your task or workflow, instead of one of each kind')
     .option(
@@ -58,14 +60,14 @@ export function compareCommand(): Command {
       'states to search for each kind of fault; an unfinished search is reported',
       String(MAX_STATES),
     );
-  return withReporting(withWorkers(command))
+  return withReporting(withWorkers(command), 'print the verdicts of both drafts, and a run for each difference')
     .addHelpText(
       'after',
       `
-Both drafts are model-checked in several settings, each with one kind of fault. A counterexample is a shortest one, and is
-shown beside what the other draft does with it. CLOSE and TB need a clock, so 4,000 seeded runs of each draft judge them.
-\`finality draft init my-draft.ts --extends reference\` writes a draft to edit; docs/guides/authors.md has an example.
-Unless --max-states is lowered, it also says which proofs of A are lost in B; \`finality prove\` makes that an exit code.
+The report begins with one line for each claim of the source: proved, passed within stated bounds, broken, or undecided.
+Each is printed when it is known, and Ctrl-C keeps it. One run follows for a broken claim, beside what A does with it.
+Then both drafts are model-checked in all other rules, and each rule that B departs from gets a line.
+\`finality draft init my-draft.ts --extends reference\` writes a draft to edit; docs/guides/spec-author.md has an example.
 Two systems of your own are verified whole, each under its own faults. A property that B lacks is not judged.
 
 Exit codes: 0 B has no new violation and no shorter one; 1 it has; 2 nothing was found, but not every schedule was
@@ -73,7 +75,7 @@ seen (--max-states); 64 usage; 65 a draft file that cannot be used; 70 our own f
 
 Examples:
   finality compare reference reference+M-17
-  finality compare reference ./my-draft.ts --max-states 2000    # a quick first look
+  finality compare reference ./my-draft.ts --accept TB
   finality compare reference ./my-draft.ts --allow log-outage,child-crash
   finality compare gate-reference ./my-gate.ts --on examples/a2a/purchase.task.json
   finality compare ./my-draft.ts@HEAD ./my-draft.ts --children 3
@@ -88,9 +90,10 @@ interface Comparison {
   /** What the record says was asked. */
   readonly drafts: readonly object[];
   readonly plan: object;
-  /** Absent unless `prove` accepts both. */
-  readonly provables?: readonly [Provable, Provable] | undefined;
-  readonly search: (runner: JobRunner, options: ComparisonOptions) => Promise<ComparisonResult | undefined>;
+  readonly theorems: readonly Theorem[];
+  /** The ids of all properties that are compared. */
+  readonly properties: readonly string[];
+  readonly stages: (runner: JobRunner, options: ComparisonOptions) => Stages;
 }
 
 /** As in `verify`, a dishonest coordinator acts without being named. */
@@ -109,26 +112,28 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
       isOpen && draft.open === undefined && draft.written !== undefined ? draftFrom(name, undefined, true) : draft;
     const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
     const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
-    const faultsOf = (draft: Draft) =>
-      allowed === undefined ? defaultFaults(draft, 'atomic') : [eachUpTo(allowed, 1)];
-    const provable = (draft: Draft): Provable => provableComposite(draft, plainAct(1), faultsOf(draft));
     return {
-      provables: read.some(({ written }) => written?.isOpen) ? undefined : [provable(read[0]), provable(read[1])],
+      theorems: Object.values(COMPOSITE_THEOREMS),
+      properties: [
+        ...PROPERTIES.map(({ id }) => id),
+        ...read.flatMap(({ open }) => Object.keys(open?.properties ?? {})),
+      ],
       drafts: drafts.map((draft) => ({ draft: draft.name, written: writtenIn(new CompositeSystem(draft)) })),
       plan: { children, ...(allowed && { bounds: allowed }) },
-      search: (runner, how) => compareDrafts(runner, drafts, { ...how, allowed }),
+      stages: (runner, how) => compositeStages(runner, drafts, { ...how, allowed }),
     };
   }
   refuseIdle(options, 'drafts of the gate or of sagas', (option) => option === 'children');
-  const { drafts, settings, provables } = families;
+  const { drafts, settings, theorems } = families;
   return {
-    provables,
+    theorems,
+    properties: settings.flatMap(judgedIn).map(({ id }) => id),
     drafts: drafts.map((draft) => ({
       draft: draft.name,
       written: writtenIn({ sent: draft.written ? draft : draft.name }),
     })),
     plan: { settings },
-    search: (runner, how) => compareFamilyDrafts(runner, drafts, settings, how),
+    stages: (runner, how) => familyStages(runner, families, how),
   };
 }
 
@@ -138,42 +143,47 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
   const systems = comparedSystems(nameWith(a, given.set), nameWith(b, given.set), given);
-  if (systems !== undefined)
+  if (systems !== undefined) {
+    refuseIdle(given, 'systems of your own', (option) => option === 'accept');
     return compareSystems(systems, given.maxStates === undefined ? undefined : mostStates, options);
+  }
   refuseIdle(given, 'drafts', (option) => option === 'set');
-  const { drafts, plan, search, provables } = comparisonOf(a, b, children, options);
+  const { drafts, plan, stages, theorems, properties } = comparisonOf(a, b, children, options);
+  const acceptance =
+    options.accept === undefined ? {} : { accepted: acceptedFrom(options.accept, properties, theorems) };
   const files = [
     ...[b, a].flatMap((draft) => filesOfOptions({ draft })),
     ...(options.on === undefined ? [] : [options.on]),
   ];
-  const run = new OpenRun(headerOf('comparison', files, { drafts, ...plan, mostStates }), options);
+  const run = new OpenRun(headerOf('comparison', files, { drafts, ...plan, ...acceptance, mostStates }), options);
   const started = performance.now();
-  const result = await withRunner(workers, async ({ runner, stop, show }) => {
-    const compared = await search(runner, {
+  /** With `--json`, standard output has only the result. */
+  const say = options.json === true ? note : print;
+  const { compared, interrupted } = await withRunner(workers, async ({ runner, stop, show }) => {
+    const how: ComparisonOptions = {
       children,
       mostStates,
+      ...acceptance,
+      comparesProofs: mostStates >= MAX_STATES,
+      lanes: workers,
       stop,
+      show,
       pause: setImmediate,
       idle: (text) => note(`note: ${text}`),
-      progress: (done, of) => show(`${done} of ${of} searches`),
-    });
-    if (compared === undefined || provables === undefined || mostStates < MAX_STATES) return compared;
-    show('proofs');
-    const slices = losingProofs(...provables, MAX_VIEWS);
-    for (let slice = slices.next(); !stop(); slice = slices.next()) {
-      if (slice.done === true) return { ...compared, lostProofs: slice.value };
-      await setImmediate();
-    }
-    return undefined;
+      progress: (done, of) => show(`other rules: ${done} of ${of} searches`),
+      onAnswer: (answer) => say(claimLine(answer, theorems, paint())),
+      onClaims: (answered) =>
+        options.json !== true && print([...claimRunLines(answered, theorems, paint()), '', ''].join('\n')),
+    };
+    return { compared: await compareInStages(stages(runner, how), how), interrupted: stop() };
   });
-  if (result === undefined) {
-    note('interrupted: two drafts can be compared only once both have been seen');
-    return EXIT.interrupted;
-  }
-  note(`compared in ${((performance.now() - started) / 1000).toFixed(1)} s`);
-  const shown = {
-    ...result,
-    ...withOptions({ children: given.children, on: given.on, allow: given.allow, 'max-states': given.maxStates }),
+  if (!interrupted) note(`compared in ${((performance.now() - started) / 1000).toFixed(1)} s`);
+  const { on, allow, accept } = given;
+  const result = {
+    ...compared,
+    ...acceptance,
+    ...withOptions({ children: given.children, on, allow, accept, 'max-states': given.maxStates }),
   };
-  return conclude(run, { kind: 'comparison', result: shown }, () => comparisonText(shown, paint()), options);
+  const text = (): string => departuresText(result, paint(), options.verbose === true);
+  return conclude(run, { kind: 'comparison', result, interrupted }, text, options);
 }

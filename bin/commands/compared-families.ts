@@ -2,8 +2,9 @@
 
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import { familyOf } from '../../model/family/families.ts';
-import type { Family, FamilyDraft } from '../../model/family/family.ts';
+import type { Family } from '../../model/family/family.ts';
 import { SAGA_FAMILY } from '../../model/saga/draft.ts';
+import { SAGA_THEOREMS, TASK_THEOREMS } from '../../properties/theorems.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
@@ -13,6 +14,7 @@ import { isSaga, isTask } from '../../runs/inputs/input-kind.ts';
 import { sagaBoundsOf, sagaFrom } from '../../runs/inputs/saga.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import type { NamedSetting } from '../../sims/authors/compared-scenes.ts';
+import type { FamilyComparison } from '../../sims/authors/comparison.ts';
 import {
   EVERY_KIND_OF_STEP,
   sagaSettingsWithin,
@@ -20,14 +22,7 @@ import {
   settingsOfWorkflow,
   usualSagaSettings,
 } from '../../sims/authors/family-settings.ts';
-import type { Provable } from '../../sims/prover/proving.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
-
-interface Compared {
-  readonly drafts: readonly [FamilyDraft, FamilyDraft];
-  readonly settings: readonly NamedSetting[];
-  readonly provables?: readonly [Provable, Provable];
-}
 
 /** A file is run only if neither a name nor the document tells the family. */
 function familyAsked(a: string, b: string, on: string | undefined): Family | undefined {
@@ -41,7 +36,12 @@ function familyAsked(a: string, b: string, on: string | undefined): Family | und
 }
 
 /** Undefined for drafts of composites. `on`: the file of a task or a workflow. */
-export function comparedFamilies(a: string, b: string, on: string | undefined, allow?: string): Compared | undefined {
+export function comparedFamilies(
+  a: string,
+  b: string,
+  on: string | undefined,
+  allow?: string,
+): FamilyComparison | undefined {
   const family = familyAsked(a, b, on);
   if (family === undefined) return undefined;
   const draftsFor = (acts: readonly unknown[]) =>
@@ -52,13 +52,20 @@ export function comparedFamilies(a: string, b: string, on: string | undefined, a
     const drafts = [familyDraftFrom(GATE_FAMILY, a, tasks), familyDraftFrom(GATE_FAMILY, b, tasks)] as const;
     return {
       drafts,
+      theorems: Object.values(TASK_THEOREMS),
+      bounds: `for ${on === undefined ? 'one task of each kind' : 'this task'}, with any number of crashes and retries`,
       settings: tasks.flatMap(settingsOfTask),
       provables: [provableGate(drafts[0], tasks), provableGate(drafts[1], tasks)],
     };
   }
   const within = (usual: readonly NamedSetting[]) =>
     allow === undefined ? usual : sagaSettingsWithin(usual, sagaBoundsOf(allow));
-  if (on === undefined) return { drafts: draftsFor([EVERY_KIND_OF_STEP]), settings: within(usualSagaSettings()) };
+  const theorems = Object.values(SAGA_THEOREMS);
+  if (on === undefined) {
+    const bounds = `in sagas of one or two steps, with ${allow === undefined ? 'no fault more than once' : 'the allowed faults'}`;
+    return { drafts: draftsFor([EVERY_KIND_OF_STEP]), theorems, settings: within(usualSagaSettings()), bounds };
+  }
   const plan = sagaFrom(on, { name: b }, {});
-  return { drafts: draftsFor([plan]), settings: within(settingsOfWorkflow(plan)) };
+  const bounds = `in this workflow, with ${allow === undefined ? 'one fault at a time' : 'the allowed faults'}`;
+  return { drafts: draftsFor([plan]), theorems, settings: within(settingsOfWorkflow(plan)), bounds };
 }

@@ -3,6 +3,7 @@ import pc from 'picocolors';
 import type { Paint } from '../../reports/index.ts';
 
 export function print(text: string): void {
+  clearProgress();
   process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
 }
 

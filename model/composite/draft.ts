@@ -7,6 +7,7 @@
 import { type NameParts, readParts, withOmission } from '../draft-name.ts';
 import { type Parsed, parsed, refused } from '../input.ts';
 import type { LeftOut } from '../machine/omissions.ts';
+import type { EventObject } from '../machine/setup.ts';
 import type { Unreachable } from '../machine/unreachable.ts';
 import { TIMERS, type Timer } from '../names.ts';
 import { expectedVerdict } from '../registry/index.ts';
@@ -43,6 +44,15 @@ export interface Draft {
   readonly written?: Written;
   /** Set only if the draft's file has roles or properties, or messages that name their receivers. */
   readonly open?: OpenPart;
+  /** What a rogue coordinator can do beyond its built-in acts. */
+  readonly lies?: readonly Lie[];
+}
+
+/** An event on which a coordinator sends a message without a reason. */
+export interface Lie {
+  readonly name: string;
+  readonly at: 'head' | 'leg';
+  readonly event: EventObject;
 }
 
 /** In milliseconds, or in TTLs of the child that has the timer; for a coordinator, of the shortest. */

@@ -52,6 +52,23 @@ export const tellingScheduleSchema = z.object({
 });
 export type TellingSchedule = Plain<typeof tellingScheduleSchema>;
 
+/** Whether the second draft keeps a claim of the source. */
+const claimAnswerSchema = z.object({
+  claim: z.string(),
+  property: z.string(),
+  coordinator: z.literal('dishonest').optional(),
+  verdict: z.enum(['proved', 'passed', 'broken', 'undecided']),
+  detail: z
+    .string()
+    .describe('What the proof or the searches cover, the setting that breaks it, or why it is undecided.'),
+  required: z.boolean().describe('Whether this answer can set the exit code.'),
+  excuse: z.string().optional().describe('Why the draft need not keep the claim.'),
+  inBaseline: z.boolean().optional().describe('The first draft was seen to break it too.'),
+  steps: z.int().optional(),
+  run: tellingScheduleSchema.optional(),
+});
+export type ClaimAnswer = Plain<typeof claimAnswerSchema>;
+
 const lostProofSchema = z.object({ property: z.string(), why: z.string() });
 export type LostProof = Plain<typeof lostProofSchema>;
 
@@ -77,5 +94,13 @@ export const comparisonResultSchema = z.object({
     .array(lostProofSchema)
     .optional()
     .describe('What is proved of the first draft and not of the second. Absent if no proof was attempted.'),
+  claims: z
+    .array(claimAnswerSchema)
+    .optional()
+    .describe('In the order in which they were answered. Absent for systems of your own.'),
+  accepted: z
+    .array(z.string())
+    .optional()
+    .describe('The departures that `--accept` names. They do not set the exit code.'),
 });
 export type ComparisonResult = Plain<typeof comparisonResultSchema>;

@@ -122,12 +122,13 @@ export function aboutOf(report: Report): readonly Named[] {
       ];
     }
     case 'comparison': {
-      const { drafts, children, settings } = report.result;
+      const { drafts, children, settings, accepted } = report.result;
       return [
         named('draft', drafts[1]),
         named('compared with', drafts[0]),
         ...(children ? [named('children', children)] : []),
         named('settings', settings.length),
+        ...(accepted ? [named('accepted', accepted.join(', '))] : []),
       ];
     }
     case 'matrix': {

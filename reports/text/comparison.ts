@@ -1,4 +1,5 @@
 /** Compares two drafts: the verdicts on each property, and a schedule for each difference. */
+
 import type {
   ComparedProperty,
   ComparedVerdict,
@@ -6,6 +7,7 @@ import type {
   TellingSchedule,
 } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
+import { isLostToLies } from '../draft-checks.ts';
 import { type Paint, verdictText } from '../paint.ts';
 import { type Cell, table } from '../table.ts';
 import { indented, labelled, packed, wrapped } from './layout.ts';
@@ -19,7 +21,7 @@ const CHANGES: Readonly<Record<ComparedProperty['change'], string>> = {
 };
 const LABEL_WIDTH = 12;
 
-const isWorse = ({ change }: ComparedProperty): boolean => change === 'broken' || change === 'sooner';
+export const isWorse = ({ change }: ComparedProperty): boolean => change === 'broken' || change === 'sooner';
 const isOpen = ({ verdict, why }: ComparedVerdict): boolean => why !== undefined && verdict !== 'violated';
 /** Only one of the two was judged by it. */
 const isUneven = ({ verdicts: [first, second] }: ComparedProperty): boolean => isOpen(first) !== isOpen(second);
@@ -42,8 +44,6 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
   ]);
   const columns = [{ title: 'property' }, { title: first }, { title: second }, { title: 'change' }];
   const states = ([0, 1] as const).map((side) => grouped(settings.reduce((sum, each) => sum + each.states[side], 0)));
-  const open = properties.filter(({ change, verdicts: [, now] }) => change === 'same' && isOpen(now) && now.claimed);
-  const unknown = open.length === 0 ? '' : `; it is NOT JUDGED by ${namesOf(open)}`;
   return [
     `${paint.bold(first)} and ${paint.bold(second)}: ${children === 0 ? '' : `${counted(children, 'child', 'children')}, `}${counted(settings.length, 'setting', 'settings')}`,
     ...(rows.length === 0 ? [] : ['', ...table(columns, rows, paint)]),
@@ -54,20 +54,39 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
       LABEL_WIDTH,
       unchangedLines(properties.filter((each) => !isUneven(each) && !isUndecided(each))),
     ),
-    ...labelled('Undecided', LABEL_WIDTH, undecidedLines(properties.filter(isUndecided))),
     ...labelled(
       'Setting',
       LABEL_WIDTH,
       settings.length === 1 ? settings.flatMap(({ name }) => wrapped(oneLine(name))) : [],
     ),
-    ...labelled('Proofs', LABEL_WIDTH, proofLines(result)),
-    ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, first, children > 0)),
-    ...labelled('Incomplete', LABEL_WIDTH, incompleteLines(settings)),
+    ...limitLines(result),
     ...labelled('States', LABEL_WIDTH, [`${states[0]} and ${states[1]}`]),
-    ...wrapped(
-      `${second} breaks ${namesOf(changed.filter(isWorse))}; it repairs ${namesOf(changed.filter(isRepair))}${unknown}`,
-    ),
+    ...lastLines(result),
   ].join('\n');
+}
+
+/** What the comparison could not show. */
+export function limitLines(result: ComparisonResult): readonly string[] {
+  const { drafts, children, settings, properties } = result;
+  return [
+    ...labelled('Undecided', LABEL_WIDTH, undecidedLines(properties.filter(isUndecided))),
+    ...labelled('Proofs', LABEL_WIDTH, proofLines(result)),
+    ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, oneLine(drafts[0]), children > 0)),
+    ...labelled('Incomplete', LABEL_WIDTH, incompleteLines(settings)),
+  ];
+}
+
+export function lastLines({ drafts, properties, claims = [] }: ComparisonResult): readonly string[] {
+  const open = properties.filter(({ change, verdicts: [, now] }) => change === 'same' && isOpen(now) && now.claimed);
+  const unknown = open.length === 0 ? '' : `; it is NOT JUDGED by ${namesOf(open)}`;
+  const byLies = claims.filter((claim) => claim.required && isLostToLies(claim));
+  const broken = [
+    ...byLies.map(({ property }) => ({ property: `${property} under a dishonest coordinator` })),
+    ...properties.filter(isWorse),
+  ];
+  return wrapped(
+    `${oneLine(drafts[1])} breaks ${namesOf(broken)}; it repairs ${namesOf(properties.filter(isRepair))}${unknown}`,
+  );
 }
 
 function proofLines({ lostProofs, drafts }: ComparisonResult): readonly string[] {
@@ -81,7 +100,7 @@ function proofLines({ lostProofs, drafts }: ComparisonResult): readonly string[]
 
 const isRepair = (each: ComparedProperty): boolean => each.change === 'repaired' && !isUndecided(each);
 
-const namesOf = (properties: readonly ComparedProperty[]): string =>
+const namesOf = (properties: readonly { readonly property: string }[]): string =>
   properties.map(({ property }) => property).join(', ') || 'nothing that was seen';
 
 function unchangedLines(properties: readonly ComparedProperty[]): readonly string[] {
@@ -140,7 +159,7 @@ function alike(schedules: readonly TellingSchedule[]): readonly Group[] {
 }
 
 /** The common steps are in one column; from the first difference on there are two. */
-function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], paint: Paint): readonly string[] {
+export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], paint: Paint): readonly string[] {
   const [{ falls, setting, schedule, parting }] = group;
   const breaking = oneLine(drafts[falls]);
   const other = oneLine(drafts[falls === 0 ? 1 : 0]);

@@ -1,6 +1,6 @@
 /**
- * Compares two drafts in properties that only a clock or the end of a run can show. Both drafts get the same seeded
- * runs; a violation in only one of them is shrunk and then played on the other.
+ * Gives two drafts of composites the same seeded runs. These have a clock and an end, and they mix faults, so they can show what
+ * the searches cannot. A violation is shrunk, and then played on the other draft.
  */
 
 import type { Draft } from '../../model/composite/draft.ts';
@@ -12,72 +12,130 @@ import { arrowOf, registrySteps } from '../../properties/registry-steps.ts';
 import type {
   ComparedProperty,
   ComparedVerdict,
+  ComparisonResult,
   ScheduleStep,
   TellingSchedule,
 } from '../../properties/results/result.ts';
 import { sentence } from '../../properties/sentences.ts';
-import type { Act } from '../composite/act.ts';
 import { MAIN_SCENARIOS } from '../composite/scenario.ts';
 import type { BlockResult } from '../run/campaign.ts';
 import { cutAt, type Run, runTape } from '../run/run.ts';
 import { runTimeline } from '../run/run-timeline.ts';
 import { failingOf, runsUntil, shortestOf } from '../run/search.ts';
+import { plainAct } from '../systems/composite/model-checked/scene.ts';
+import { scenariosWithin } from '../systems/composite/proved/scenarios.ts';
 import { isRequired } from '../systems/composite/required.ts';
 import { type CompositePlan, CompositeSystem } from '../systems/composite/system.ts';
 import type { JobRunner } from '../workers/jobs.ts';
+import { BASELINE, CHANGED, type ClaimSearch, type Side, type Violation } from './claims/search.ts';
+import type { ComparisonOptions, Pair } from './compared-scenes.ts';
 
-/** Properties that a search without time cannot judge. */
-const BY_RUNS = ['CLOSE', 'TB'] as const satisfies readonly PropertyId[];
 /** Runs per draft. */
 const RUNS = 4_000;
-const ENOUGH = 4;
 
-export interface ComparedRuns {
-  readonly properties: readonly ComparedProperty[];
-  readonly schedules: readonly TellingSchedule[];
-}
+const isViolated = ({ verdict }: ComparedVerdict): boolean => verdict === 'violated';
 
-type Pair<T> = readonly [T, T];
+export class ComparedRuns {
+  private readonly runner: JobRunner;
+  private readonly drafts: Pair<Draft>;
+  private readonly plan: CompositePlan;
+  private readonly stop: () => boolean;
+  /** By side. The runs are made once, when they are first needed. */
+  private readonly results: Promise<BlockResult>[] = [];
 
-/** Undefined if the comparison was stopped. */
-export async function compareRuns(
-  runner: JobRunner,
-  drafts: Pair<Draft>,
-  act: Act,
-  stop: () => boolean,
-  scenarios: CompositePlan['scenarios'] = MAIN_SCENARIOS,
-): Promise<ComparedRuns | undefined> {
-  const plan: CompositePlan = { act, scenarios, seed: '1' };
-  const run = (draft: Draft) =>
-    runsUntil(runner, new CompositeSystem(draft), plan, BY_RUNS, RUNS, { enough: ENOUGH, stop });
-  const seen = await Promise.all([run(drafts[0]), run(drafts[1])]);
-  if (stop()) return undefined;
-  const properties: ComparedProperty[] = [];
-  const schedules: TellingSchedule[] = [];
-  for (const id of BY_RUNS) {
-    const verdicts = [verdictOf(id, drafts[0], seen[0]), verdictOf(id, drafts[1], seen[1])] as const;
-    const telling = await tellingOf(runner, id, drafts, plan, seen);
-    if (telling === undefined) {
-      const isViolated = verdicts.some(({ verdict }) => verdict === 'violated');
-      /**
-       * If one draft's runs missed the violation, but it also fails the schedule found for the other, it fails in both.
-       */
-      const same = isViolated
-        ? verdicts.map((each) => ({ ...each, verdict: 'violated' as const, runs: null }))
-        : verdicts;
-      properties.push({ property: id, verdicts: [same[0] ?? verdicts[0], same[1] ?? verdicts[1]], change: 'same' });
-      continue;
-    }
-    const { falls, steps, schedule } = telling;
-    const [first, second] = verdicts;
-    properties.push({
-      property: id,
-      verdicts: falls === 0 ? [{ ...first, steps }, second] : [first, { ...second, steps }],
-      change: falls === 0 ? 'repaired' : 'broken',
-    });
-    schedules.push(schedule);
+  constructor(runner: JobRunner, drafts: Pair<Draft>, { children, allowed, stop }: ComparisonOptions) {
+    this.runner = runner;
+    /** The functions of a draft's own properties cannot be sent to a thread, and these runs do not check them. */
+    const withoutFunctions = ({ open: _, ...draft }: Draft): Draft => draft;
+    this.drafts = [withoutFunctions(drafts[0]), withoutFunctions(drafts[1])];
+    this.plan = { act: plainAct(children), scenarios: allowed ? scenariosWithin(allowed) : MAIN_SCENARIOS, seed: '1' };
+    this.stop = stop;
   }
-  return { properties, schedules };
+
+  asSearch(): ClaimSearch {
+    const run: ClaimSearch['run'] = async (side, ids) => {
+      const found = await Promise.all(ids.map((id) => this.violationOf(id, side)));
+      return { violations: found.flatMap((each) => (each ? { steps: each.steps, run: each.run } : [])), exercised: [] };
+    };
+    return { name: 'seeded runs', checks: () => true, run };
+  }
+
+  /** Adds the properties that no search checks, and the violations that the searches have missed. Undefined if it was stopped. */
+  async addedTo(searched: ComparisonResult): Promise<ComparisonResult | undefined> {
+    const seen = await Promise.all([this.resultOf(BASELINE), this.resultOf(CHANGED)]);
+    const properties = new Map(searched.properties.map((each) => [each.property, each]));
+    let { schedules } = searched;
+    for (const { id } of PROPERTIES) {
+      if (this.stop()) return undefined;
+      const inRuns = [verdictOf(id, this.drafts[0], seen[0]), verdictOf(id, this.drafts[1], seen[1])] as const;
+      const known = properties.get(id);
+      /** A search has found that the changed draft violates it, and no run can excuse that. */
+      if (known !== undefined && isViolated(known.verdicts[CHANGED])) continue;
+      const joined = (side: Side): ComparedVerdict => {
+        const verdict = known?.verdicts[side] ?? inRuns[side];
+        return isViolated(inRuns[side]) && !isViolated(verdict) ? inRuns[side] : verdict;
+      };
+      const verdicts = [joined(BASELINE), joined(CHANGED)] as const;
+      if (verdicts.every((verdict, side) => verdict === known?.verdicts[side])) continue;
+      const { run, ...compared } = await this.compared(id, verdicts);
+      properties.set(id, compared);
+      schedules = [...schedules.filter((each) => each.property !== id), ...(run ? [run] : [])];
+    }
+    return { ...searched, properties: [...properties.values()], schedules };
+  }
+
+  private async compared(
+    id: PropertyId,
+    verdicts: Pair<ComparedVerdict>,
+  ): Promise<ComparedProperty & { readonly run?: TellingSchedule }> {
+    const [first, second] = verdicts;
+    if (isViolated(first) === isViolated(second)) return { property: id, verdicts, change: 'same' };
+    const found = await this.violationOf(id, isViolated(first) ? BASELINE : CHANGED);
+    if (found === undefined || found.isOfBoth) {
+      const violated = { verdict: 'violated', upTo: null, runs: null } as const;
+      return {
+        property: id,
+        verdicts: [
+          { ...first, ...violated },
+          { ...second, ...violated },
+        ],
+        change: 'same',
+      };
+    }
+    const { steps, run } = found;
+    return isViolated(first)
+      ? { property: id, verdicts: [{ ...first, steps }, second], change: 'repaired', run }
+      : { property: id, verdicts: [first, { ...second, steps }], change: 'broken', run };
+  }
+
+  private resultOf(side: Side): Promise<BlockResult> {
+    const { runner, drafts, plan, stop } = this;
+    const ids = PROPERTIES.map(({ id }) => id);
+    this.results[side] ??= runsUntil(runner, new CompositeSystem(drafts[side]), plan, ids, RUNS, { stop });
+    return this.results[side];
+  }
+
+  /** `isOfBoth`: the other draft fails this schedule too. */
+  private async violationOf(
+    id: PropertyId,
+    side: Side,
+  ): Promise<(Violation & { readonly isOfBoth: boolean }) | undefined> {
+    /** Shrinking one run costs as much as all the runs, so only the first is shrunk. */
+    const failing = failingOf(await this.resultOf(side), id).slice(0, 1);
+    const system = new CompositeSystem(this.drafts[side]);
+    const found = await shortestOf(this.runner, system, this.plan, failing);
+    if (found === undefined) return undefined;
+    const { act, scenario, tape } = found.failure;
+    const here = runTape(system, act, scenario, tape);
+    const there = runTape(new CompositeSystem(this.drafts[side === CHANGED ? BASELINE : CHANGED]), act, scenario, tape);
+    const violation = here.violations.find((each) => each.property === id);
+    if (violation === undefined) throw new Error(`a run of ${system.name} violated ${id} once and not again`);
+    const run = {
+      ...scheduleOf(id, side, here, cutAt(here, violation), there),
+      timeline: runTimeline(system, here, violation),
+    };
+    return { steps: found.summary.steps, run, isOfBoth: there.violations.some((each) => each.property === id) };
+  }
 }
 
 function verdictOf(id: PropertyId, draft: Draft, seen: BlockResult): ComparedVerdict {
@@ -85,29 +143,6 @@ function verdictOf(id: PropertyId, draft: Draft, seen: BlockResult): ComparedVer
   if (failingOf(seen, id).length > 0) return { ...about, verdict: 'violated', runs: null };
   const exercised = seen.exercised[PROPERTIES.findIndex((each) => each.id === id)] ?? 0;
   return { ...about, verdict: exercised > 0 ? 'held' : 'not exercised', runs: seen.runs };
-}
-
-/** For a violation in only one draft: the shortest schedule found. Undefined if there is none. */
-async function tellingOf(
-  runner: JobRunner,
-  id: PropertyId,
-  drafts: Pair<Draft>,
-  plan: CompositePlan,
-  seen: Pair<BlockResult>,
-) {
-  const failing = seen.map((each) => failingOf(each, id).slice(0, ENOUGH)) as unknown as Pair<BlockResult['failing']>;
-  if (failing[0].length > 0 === failing[1].length > 0) return undefined;
-  const falls = failing[0].length > 0 ? 0 : 1;
-  const found = await shortestOf(runner, new CompositeSystem(drafts[falls]), plan, failing[falls]);
-  if (found === undefined) return undefined;
-  const { act, scenario, tape } = found.failure;
-  const played = (draft: Draft) => runTape(new CompositeSystem(draft), act, scenario, tape);
-  const [here, there] = [played(drafts[falls]), played(drafts[falls === 0 ? 1 : 0])];
-  const violation = here.violations.find((each) => each.property === id);
-  if (violation === undefined || there.violations.some((each) => each.property === id)) return undefined;
-  const timeline = runTimeline(new CompositeSystem(drafts[falls]), here, violation);
-  const schedule = { ...scheduleOf(id, falls, here, cutAt(here, violation), there), timeline };
-  return { falls, steps: found.summary.steps, schedule } as const;
 }
 
 /** The last line is the observation that completes the violation, even if it does not count as a step. */

@@ -9,6 +9,7 @@ import type { Property, PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import type {
+  ClaimAnswer,
   ComparedProperty,
   ComparedVerdict,
   ComparisonResult,
@@ -19,6 +20,7 @@ import { violationTimeline } from '../../properties/timeline.ts';
 import { partingOf } from '../model-checker/parting.ts';
 import { Rows } from '../model-checker/rows.ts';
 import type { Judged } from '../model-checker/way-timeline.ts';
+import { inLanes, type Lanes } from '../run/lanes.ts';
 import type { SentDraft } from '../system.ts';
 import type { CompositeBounds } from '../systems/composite/model-checked/bounds.ts';
 import type { JobRunner } from '../workers/jobs.ts';
@@ -26,14 +28,21 @@ import { type Fallen, judgedIn, type Scene, type SceneOptions, type SceneSetting
 
 export type Pair<T> = readonly [T, T];
 
-export interface ComparisonOptions {
+export interface ComparisonOptions extends Lanes {
   readonly children: number;
   /** Of composites: the faults of one search, in place of one search for each kind of fault. */
   readonly allowed?: CompositeBounds | undefined;
   /** Limit per setting and draft. */
   readonly mostStates: number;
-  readonly stop: () => boolean;
-  readonly progress: (done: number, of: number) => void;
+  /** Whether the proofs of all properties are compared in the end. */
+  readonly comparesProofs: boolean;
+  /** The departures that the author means. */
+  readonly accepted?: readonly string[];
+  /** Is told the current work. */
+  readonly show?: (text: string) => void;
+  /** Is told each answer on a claim as soon as it is known, and then all of them. */
+  readonly onAnswer?: (answer: ClaimAnswer) => void;
+  readonly onClaims?: (answered: Pick<ComparisonResult, 'drafts' | 'claims'>) => void;
   /** Awaited between two slices of a search in this thread, so that an interruption is heard. */
   readonly pause?: () => Promise<unknown>;
   /** Receives a message about a change that had no effect. */
@@ -53,19 +62,13 @@ export async function searchBoth(
   runner: JobRunner,
   drafts: Pair<SentDraft>,
   settings: readonly NamedSetting[],
-  { stop, progress, ...options }: SceneOptions & Pick<ComparisonOptions, 'stop' | 'progress'>,
+  options: SceneOptions & Lanes,
 ): Promise<readonly Pair<Scene>[] | undefined> {
   const { mostStates, changes = [] } = options;
-  let done = 0;
-  const search = async (draft: SentDraft, setting: SceneSetting): Promise<Scene> => {
-    const scene = await runner.do({ kind: 'scene', draft, setting, mostStates, changes });
-    progress(++done, settings.length * 2);
-    return scene;
-  };
-  const scenes = await Promise.all(
-    settings.map((setting) => Promise.all([search(drafts[0], setting), search(drafts[1], setting)])),
-  );
-  return stop() ? undefined : scenes;
+  const jobs = settings.flatMap((setting) => drafts.map((draft) => ({ draft, setting })));
+  const scenes = await inLanes(jobs, options, (job) => runner.do({ kind: 'scene', ...job, mostStates, changes }));
+  if (options.stop()) return undefined;
+  return settings.map((_, index) => [scenes[2 * index] as Scene, scenes[2 * index + 1] as Scene]);
 }
 
 /** `scenes`: what `searchBoth` has found. Each difference gets the shortest schedule that shows it. */
@@ -127,7 +130,7 @@ export function changeOf(first: ComparedVerdict, second: ComparedVerdict): Compa
   return second.steps < first.steps ? 'sooner' : 'later';
 }
 
-function tellingSchedule(
+export function tellingSchedule(
   { property: id, way }: Fallen,
   falls: 0 | 1,
   sides: Pair<Compared>,

@@ -78,7 +78,12 @@ export function changeBetween([first, second]: Pair<ComparedVerdict>, isLiveness
   return isLiveness || first.steps === null || second.steps === null ? 'same' : changeOf(first, second);
 }
 
-function telling(id: string, falls: 0 | 1, { result, walks }: Verified, other: OpenSystem): readonly TellingSchedule[] {
+export function telling(
+  id: string,
+  falls: 0 | 1,
+  { result, walks }: Verified,
+  other: OpenSystem,
+): readonly TellingSchedule[] {
   const failure = result.failures.find(({ property }) => property === id);
   const saved = walks?.find(({ property }) => property === id);
   if (failure === undefined || saved === undefined) return [];

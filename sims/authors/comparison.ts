@@ -1,6 +1,6 @@
 /**
- * Compares two drafts in every property and every setting. For each difference it finds the shortest schedule, and
- * plays it on the other draft as far as possible.
+ * Compares two drafts. First it answers the claims of the source for the changed one. Then it compares both in every property and
+ * every setting. For each difference it finds the shortest schedule, and plays it on the other draft as far as possible.
  */
 
 import { changedTransitions, idleText } from '../../model/composite/changed-transitions.ts';
@@ -10,16 +10,16 @@ import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import { judgementFor } from '../../properties/property.ts';
-import type { ComparisonResult } from '../../properties/results/result.ts';
-import { fairnessOf } from '../systems/composite/fairness.ts';
-import { CALM } from '../systems/composite/model-checked/bounds.ts';
-import { boundsOfSetting, plainAct } from '../systems/composite/model-checked/scene.ts';
-import { settingsFor } from '../systems/composite/model-checked/settings.ts';
-import { CUT_OFF } from '../systems/composite/model-checked/small-closure.ts';
-import { scenariosWithin } from '../systems/composite/proved/scenarios.ts';
+import type { ClaimAnswer, ComparisonResult } from '../../properties/results/result.ts';
+import type { Theorem } from '../../properties/theorems.ts';
+import type { Provable } from '../prover/proving.ts';
 import { CompositeSystem, sent } from '../systems/composite/system.ts';
 import type { JobRunner } from '../workers/jobs.ts';
-import { compareRuns } from './compared-runs.ts';
+import { answerClaims } from './claims/answers.ts';
+import { compositeClaims, provableIn } from './claims/composite.ts';
+import { lostProofsOf, withClaims } from './claims/result.ts';
+import { specialisedSearch } from './claims/search.ts';
+import { ComparedRuns } from './compared-runs.ts';
 import {
   type Compared,
   type ComparisonOptions,
@@ -28,15 +28,31 @@ import {
   type Pair,
   searchBoth,
 } from './compared-scenes.ts';
+import { compositeSettings, needsGenericEngine } from './composite-settings.ts';
 import { compareOpenDrafts } from './open-comparison.ts';
 import { judgedIn } from './scenes.ts';
 
-const WITHOUT_ANSWERS: NamedSetting = {
-  name: 'Theorem 2, with a child that cannot reach the log',
-  judgedBy: 'closure',
-  act: plainAct(CUT_OFF.children),
-  bounds: { ...CALM, ...CUT_OFF.bounds },
-};
+/** The stages of a comparison, in their order. */
+export interface Stages {
+  readonly about: Pick<ComparisonResult, 'drafts' | 'children'>;
+  claims(): Promise<readonly ClaimAnswer[]>;
+  /** Undefined if it was stopped. */
+  properties(claims: readonly ClaimAnswer[]): Promise<ComparisonResult | undefined>;
+  /** Absent unless the prover accepts both drafts. */
+  readonly provables?: Pair<Provable> | undefined;
+}
+
+/** After an interruption, the result has what was decided until then. */
+export async function compareInStages(stages: Stages, options: ComparisonOptions): Promise<ComparisonResult> {
+  const claims = await stages.claims();
+  options.onClaims?.({ ...stages.about, claims });
+  const compared = options.stop() ? undefined : await stages.properties(claims);
+  const result = withClaims(compared ?? { ...stages.about, settings: [], properties: [], schedules: [] }, claims);
+  if (stages.provables === undefined || !options.comparesProofs) return result;
+  options.show?.('proofs');
+  const lostProofs = await lostProofsOf(result, stages.provables, options);
+  return options.stop() ? result : { ...result, lostProofs };
+}
 
 /** A draft with its machines as tables, so that they are computed only once for all settings. */
 function closed(draft: Draft): Draft {
@@ -46,15 +62,28 @@ function closed(draft: Draft): Draft {
   return { ...draft, written: { from: draft.name, rules: [], ...draft.written, machines } };
 }
 
-/** Undefined if the comparison was stopped. */
-export async function compareDrafts(
-  runner: JobRunner,
+export function compositeStages(runner: JobRunner, drafts: Pair<Draft>, options: ComparisonOptions): Stages {
+  const runs = new ComparedRuns(runner, drafts, options);
+  const isGeneric = needsGenericEngine(drafts);
+  return {
+    about: { drafts: [drafts[0].name, drafts[1].name], children: options.children },
+    claims: () => compositeClaims(drafts, runs, options),
+    async properties(claims) {
+      if (isGeneric) return compareOpenDrafts(drafts, options, false);
+      const searched = await compareTuned(runner, drafts, options);
+      const tuned = searched && (await runs.addedTo(withClaims(searched, claims)));
+      return tuned && withOwnProperties(tuned, drafts, options);
+    },
+    provables: isGeneric ? undefined : [provableIn(drafts[0], options), provableIn(drafts[1], options)],
+  };
+}
+
+async function withOwnProperties(
+  tuned: ComparisonResult,
   drafts: Pair<Draft>,
   options: ComparisonOptions,
 ): Promise<ComparisonResult | undefined> {
-  if (drafts.some(({ written }) => written?.isOpen === true)) return compareOpenDrafts(drafts, options, false);
-  const tuned = await compareTuned(runner, drafts, options);
-  if (tuned === undefined || drafts.every(({ open }) => open === undefined)) return tuned;
+  if (drafts.every(({ open }) => open === undefined)) return tuned;
   const own = await compareOpenDrafts(drafts, options, true);
   return (
     own && {
@@ -71,50 +100,45 @@ async function compareTuned(
   [a, b]: Pair<Draft>,
   options: ComparisonOptions,
 ): Promise<ComparisonResult | undefined> {
-  const { children, allowed } = options;
   const drafts = [closed(a), closed(b)] as const;
   const changes = changedTransitions(b, a);
-  const settings: readonly NamedSetting[] = [
-    ...settingsFor(drafts, allowed).map((setting) => ({
-      name: setting.name,
-      judgedBy: 'steps' as const,
-      act: plainAct(Math.max(children, setting.children ?? 1)),
-      bounds: boundsOfSetting(setting),
-    })),
-    {
-      name: 'Theorem 2, at two children',
-      judgedBy: 'closure',
-      act: plainAct(2),
-      /** A stop breaks assumption A4. */
-      bounds: allowed === undefined ? { ...CALM, coordinatorCrashes: 1 } : { ...allowed, stops: 0 },
-    },
-    ...(allowed === undefined && drafts.some((draft) => fairnessOf(draft).owesNoAnswer) ? [WITHOUT_ANSWERS] : []),
-  ];
-  const [runs, scenes] = await Promise.all([
-    compareRuns(runner, drafts, plainAct(children), options.stop, allowed && scenariosWithin(allowed)),
-    searchBoth(runner, [sent(drafts[0]), sent(drafts[1])], settings, { ...options, changes }),
-  ]);
-  if (scenes === undefined || runs === undefined) return undefined;
+  const settings = compositeSettings(drafts, options);
+  const scenes = await searchBoth(runner, [sent(drafts[0]), sent(drafts[1])], settings, { ...options, changes });
+  if (scenes === undefined) return undefined;
   if (changes.length > 0 && !scenes.some(([, second]) => second.cameUp)) options.idle?.(idleText(b, a, changes));
   const searched = compareScenes([new CompositeSystem(drafts[0]), new CompositeSystem(drafts[1])], settings, scenes);
-  return {
-    ...searched,
-    children,
-    properties: [...searched.properties, ...runs.properties],
-    schedules: [...searched.schedules, ...runs.schedules],
-  };
+  return { ...searched, children: options.children };
 }
 
-/** Two drafts of the gate, or two of sagas, in every property that a search can judge. Undefined if it was stopped. */
-export async function compareFamilyDrafts(
+/** Two drafts of the delegation gate, or two of sagas. */
+export interface FamilyComparison {
+  readonly drafts: Pair<FamilyDraft>;
+  readonly theorems: readonly Theorem[];
+  readonly settings: readonly NamedSetting[];
+  /** What the settings cover, in words. */
+  readonly bounds: string;
+  readonly provables?: Pair<Provable>;
+}
+
+export function familyStages(
   runner: JobRunner,
-  drafts: Pair<FamilyDraft>,
-  settings: readonly NamedSetting[],
+  { drafts, theorems, settings, bounds, provables }: FamilyComparison,
   options: ComparisonOptions,
-): Promise<ComparisonResult | undefined> {
-  const scenes = await searchBoth(runner, drafts, settings, options);
+): Stages {
   const properties = [...new Set(settings.flatMap(judgedIn))];
   const judgement = judgementFor(REFERENCE_SWITCHES);
   const side = (draft: FamilyDraft): Compared => ({ draft, properties, judgement, isRequired: () => true });
-  return scenes && { ...compareScenes([side(drafts[0]), side(drafts[1])], settings, scenes), children: 0 };
+  const sides = [side(drafts[0]), side(drafts[1])] as const;
+  const searches = settings.map((setting) => specialisedSearch(sides, setting, options.mostStates));
+  const proof = provables && { provable: provables[1], covers: bounds };
+  const doubt = (): string | undefined => drafts[1].written?.unchecked?.[0];
+  return {
+    about: { drafts: [drafts[0].name, drafts[1].name], children: 0 },
+    claims: () => answerClaims({ theorems, searches, bounds, proof, doubt }, options),
+    async properties() {
+      const scenes = await searchBoth(runner, drafts, settings, options);
+      return scenes && { ...compareScenes(sides, settings, scenes), children: 0 };
+    },
+    provables,
+  };
 }

@@ -1,4 +1,5 @@
 /** Compares two drafts of which one has roles or properties of its own: as systems of the open engine, in each setting. */
+
 import type { Draft } from '../../model/composite/draft.ts';
 import type { Property } from '../../properties/property.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
@@ -11,10 +12,11 @@ import { CALM } from '../systems/composite/model-checked/bounds.ts';
 import { boundsOfSetting, plainAct } from '../systems/composite/model-checked/scene.ts';
 import { settingsFor } from '../systems/composite/model-checked/settings.ts';
 import { whyNotJudged } from '../systems/composite/switch-support.ts';
+import { interruptibly } from './claims/search.ts';
 import type { ComparisonOptions, Pair } from './compared-scenes.ts';
 import { changeBetween, comparingSystems } from './compared-systems.ts';
 
-interface Setup {
+export interface Setup {
   readonly name: string;
   readonly search: OpenSearch;
 }
@@ -22,7 +24,11 @@ interface Setup {
 /** A wrong draft may have endlessly many states that show nothing new. */
 const AMPLE_STATES = 50_000;
 
-function setupsOf(drafts: Pair<Draft>, { children, allowed }: ComparisonOptions, onlyOwn: boolean): readonly Setup[] {
+export function setupsOf(
+  drafts: Pair<Draft>,
+  { children, allowed }: ComparisonOptions,
+  onlyOwn: boolean,
+): readonly Setup[] {
   const act = plainAct(children);
   const about = { act, mode: 'search', onlyOwn, ownFaults: false } as const;
   const settings = settingsFor(drafts, allowed).filter(
@@ -51,7 +57,7 @@ export async function compareOpenDrafts(
   options: ComparisonOptions,
   onlyOwn: boolean,
 ): Promise<ComparisonResult | undefined> {
-  const { children, mostStates, stop, progress, pause } = options;
+  const { children, mostStates, stop, progress } = options;
   const setups = setupsOf(drafts, options, onlyOwn);
   const limits = { mostStates, mostBytes: Number.POSITIVE_INFINITY, symmetry: true, ample: AMPLE_STATES };
   const seen: (Setup & ComparisonResult)[] = [];
@@ -59,10 +65,9 @@ export async function compareOpenDrafts(
     const { search } = setup;
     const systems = [systemOfSearch(drafts[0], search), systemOfSearch(drafts[1], search)] as const;
     const slices = comparingSystems(systems, { ...limits, liveness: search.mode === 'ends' });
-    let slice = slices.next();
-    for (await pause?.(); slice.done !== true; await pause?.()) slice = slices.next(stop());
-    if (slice.value === undefined || stop()) return undefined;
-    progress(seen.push({ ...setup, ...slice.value }), setups.length);
+    const compared = await interruptibly(slices, options);
+    if (compared === undefined || stop()) return undefined;
+    progress(seen.push({ ...setup, ...compared }), setups.length);
   }
   const judged = drafts.flatMap((draft) =>
     new OpenCompositeSystem(draft).properties.slice(onlyOwn ? PROPERTIES.length : 0),

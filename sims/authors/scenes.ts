@@ -53,6 +53,8 @@ export type SceneSetting = { readonly judgedBy: 'steps' | 'closure' | 'closure w
 
 export interface SceneOptions {
   readonly mostStates: number;
+  /** Only these properties are checked; absent: all that the setting can check. */
+  readonly only?: readonly PropertyId[];
   /** Enough is seen once these have fallen; absent: everything is to be seen. */
   readonly until?: readonly PropertyId[];
   /** Whether one of these came up is asked too. */
@@ -74,9 +76,9 @@ export function searchableIn(draft: Draft | FamilyDraft, setting: SceneSetting):
 }
 
 export function exploreScene(draft: Draft | FamilyDraft, setting: SceneSetting, options: SceneOptions): Scene {
-  const { mostStates, until = [], changes = [] } = options;
+  const { mostStates, only, until = [], changes = [] } = options;
   const searchable = searchableIn(draft, setting);
-  const properties = judgedIn(setting);
+  const properties = judgedIn(setting).filter(({ id }) => only?.includes(id) ?? true);
   if (setting.judgedBy !== 'steps') {
     const [end] = properties as [Property];
     const asked = { ...FAIR, A7: setting.judgedBy === 'closure' };

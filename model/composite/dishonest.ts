@@ -1,0 +1,103 @@
+/**
+ * A draft with a coordinator that lies, as Theorem 1 allows. The lies are added to the finished machines, so the draft's file is
+ * not read again, and cannot opt out of them.
+ */
+import type { ClosedMachine } from '../machine/closed-machine.ts';
+import { redraw } from '../machine/redraw.ts';
+import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
+import { MachineTable } from '../machine/table.ts';
+import { type Output, SENDER } from '../outputs.ts';
+import type { Draft, Lie } from './draft.ts';
+import { BUILT } from './machines.ts';
+import { outputsIn } from './open-part.ts';
+
+/** What the coordinator does on an event, in any state and without leaving it. */
+interface Handler {
+  readonly event: EventObject;
+  readonly outputs: readonly Output[];
+}
+
+export function withDishonestCoordinator(honest: Draft): Draft {
+  const { written, open } = honest;
+  const rules = { ...honest.rules, coordinator: 'rogue' } as const;
+  const machines = { ...written?.machines };
+  const charts = { ...open?.charts };
+  const lies: Lie[] = [];
+  for (const at of ['head', 'leg'] as const) {
+    const [table, chart] = [machines[at], charts[at]];
+    const outputs = table?.rows.flatMap(([, , ofRow]) => ofRow) ?? (chart && outputsIn(chart.machine));
+    if (outputs === undefined) continue;
+    const added = addedLies(at, outputs, outputsIn(BUILT[at](rules).machine));
+    const handlers = [...builtInLies(BUILT[at](rules)), ...added];
+    if (table !== undefined) machines[at] = tableWith(table, handlers);
+    if (chart !== undefined) charts[at] = chartWith(chart, handlers);
+    lies.push(...added.map(({ name, event }) => ({ name, at, event })));
+  }
+  return {
+    ...honest,
+    rules,
+    switches: { ...honest.switches, coordinator: 'rogue' },
+    lies,
+    ...(written && { written: { ...written, machines } }),
+    ...(open && { open: { ...open, charts } }),
+  };
+}
+
+/** A false receipt is left out, since it reaches no child. */
+function builtInLies(rogue: RoleMachine): readonly Handler[] {
+  const table = new MachineTable(rogue);
+  return rogue.alphabet
+    .filter(({ type }) => type.startsWith('ROGUE.') && type !== 'ROGUE.receipt')
+    .map((event) => ({ event, outputs: table.outputs[table.row(table.initial, table.event(event))] ?? [] }));
+}
+
+/** The coordinator may send each message that the draft adds at any time. It cannot forge evidence of the log. */
+function addedLies(at: Lie['at'], outputs: readonly Output[], builtIn: readonly Output[]): readonly (Handler & Lie)[] {
+  const known = new Set(builtIn.flatMap((output) => (output.type === 'send' ? eventKey(output.message) : [])));
+  const lies = new Map<string, Output>();
+  for (const output of outputs) {
+    if (output.type !== 'send' || output.to === SENDER) continue;
+    const { message, to } = output;
+    const hasEvidence = 'evidence' in message && message.evidence === true;
+    if (!hasEvidence && !known.has(eventKey(message)))
+      lies.set(`${eventKey(message)}${to === undefined ? '' : ` to ${to}`}`, output);
+  }
+  return [...lies].map(([text, output], index) => ({
+    name: `a rogue coordinator sends ${text}`,
+    at,
+    event: { type: `ROGUE.send_${index}` },
+    outputs: [
+      { type: 'observe', observation: { type: 'stepped', step: 'fault', text: `lies, and sends ${text}` } },
+      output,
+    ],
+  }));
+}
+
+function alphabetWith(alphabet: readonly EventObject[], handlers: readonly Handler[]): readonly EventObject[] {
+  const isNew = (event: EventObject): boolean => !alphabet.some(({ type }) => type === event.type);
+  return [...alphabet, ...handlers.map(({ event }) => event).filter(isNew)];
+}
+
+function tableWith(table: ClosedMachine, handlers: readonly Handler[]): ClosedMachine {
+  const alphabet = alphabetWith(table.alphabet, handlers);
+  const rows = new Map<number, ClosedMachine['rows'][number]>();
+  const set = (state: number, event: number, next: number, outputs: readonly Output[]): void => {
+    const row = state * alphabet.length + event;
+    rows.set(row, [row, next, outputs]);
+  };
+  const { length } = table.alphabet;
+  for (const [row, next, outputs] of table.rows) set(Math.floor(row / length), row % length, next, outputs);
+  for (const { event, outputs } of handlers) {
+    const number = alphabet.findIndex(({ type }) => type === event.type);
+    for (const state of table.states.keys()) set(state, number, state, outputs);
+  }
+  return { ...table, alphabet, rows: [...rows.values()] };
+}
+
+function chartWith(role: RoleMachine, handlers: readonly Handler[]): RoleMachine {
+  const machine = redraw(role.machine, (_, chart) => {
+    for (const { event, outputs } of handlers)
+      chart.on[event.type] = { actions: outputs.map(({ type, ...params }) => ({ type, params })) as never };
+  });
+  return { ...role, machine, alphabet: alphabetWith(role.alphabet, handlers) };
+}

@@ -1,0 +1,110 @@
+/** The report on a changed draft, in the three parts in which it is printed: the claims, one run, and the other rules. */
+import { claimOf } from '../../properties/claims.ts';
+import type { PropertyId } from '../../properties/property.ts';
+import type { ClaimAnswer, ComparedProperty, ComparisonResult } from '../../properties/results/result.ts';
+import { DISHONEST_COORDINATOR, type Theorem } from '../../properties/theorems.ts';
+import { counted, oneLine } from '../characters.ts';
+import { hasOnlyClaims, isLostToLies } from '../draft-checks.ts';
+import type { Paint } from '../paint.ts';
+import { comparisonText, isWorse, lastLines, limitLines, scheduleLines } from './comparison.ts';
+import { wrapped } from './layout.ts';
+
+const VERDICT_WIDTH = 'undecided'.length;
+
+const titleOf = (name: string, property: string): string => `${name} (${property})`;
+
+/** `theorems`: all claims of the family, since a line is aligned before the others are known. */
+export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], paint: Paint): string {
+  const { claim, property, verdict, detail, steps, excuse, inBaseline } = answer;
+  const width = Math.max(...theorems.map((each) => titleOf(each.name, each.property).length));
+  const isBroken = verdict === 'broken';
+  const isExcused = excuse !== undefined || inBaseline === true;
+  const brush = {
+    proved: paint.green,
+    passed: paint.green,
+    undecided: paint.yellow,
+    broken: isExcused ? paint.yellow : paint.red,
+  }[verdict];
+  const remarks = [
+    steps === undefined ? detail : `in ${counted(steps, 'step')} (${detail})`,
+    ...(inBaseline === true ? ['the baseline breaks it too'] : []),
+    ...(isBroken && excuse !== undefined ? [excuse] : []),
+  ];
+  return `${brush(verdict.padEnd(VERDICT_WIDTH))}  ${titleOf(claim, property).padEnd(width)}  ${oneLine(remarks.join('; '))}`;
+}
+
+/** The run of the first broken claim. One that counts against the change is preferred. */
+export function claimRunLines(
+  { drafts, claims = [] }: Pick<ComparisonResult, 'drafts' | 'claims'>,
+  theorems: readonly Theorem[],
+  paint: Paint,
+): readonly string[] {
+  const broken = theorems.flatMap(({ name }) => claims.filter(({ claim, run }) => claim === name && run !== undefined));
+  const { run } = broken.find(({ required, inBaseline }) => required && inBaseline !== true) ?? broken[0] ?? {};
+  return run === undefined ? [] : ['', ...scheduleLines([run], drafts, paint)];
+}
+
+export function departuresText(result: ComparisonResult, paint: Paint, isVerbose: boolean): string {
+  if (hasOnlyClaims(result)) return 'interrupted: the answers above stand, and the other rules were not compared';
+  const { claims = [], properties, lostProofs = [] } = result;
+  const isClaim = ({ property }: ComparedProperty): boolean => claims.some((claim) => claim.property === property);
+  const departures = properties.filter((each) => isWorse(each) && !isClaim(each));
+  const lines = [...departureLines(departures, result, paint), ...adviceLines(departures, result), ''];
+  if (isVerbose) return [...lines, comparisonText(result, paint)].join('\n');
+  /** That a violated property has no proof goes without saying. */
+  const lost = lostProofs.filter(
+    ({ property }) => !properties.some((each) => each.property === property && isWorse(each)),
+  );
+  const { lostProofs: _, ...withoutProofs } = result;
+  const limits = limitLines({ ...withoutProofs, ...(lost.length > 0 && { lostProofs: lost }) });
+  return [...lines, ...limits, ...lastLines(result)].join('\n');
+}
+
+function departureLines(
+  departures: readonly ComparedProperty[],
+  { schedules, accepted = [] }: ComparisonResult,
+  paint: Paint,
+): readonly string[] {
+  if (departures.length === 0) return ['No departure from the other rules of the text was found.'];
+  const width = Math.max(...departures.map(({ property }) => property.length));
+  const lineOf = ({ property, change, verdicts: [, now] }: ComparedProperty): string => {
+    const rule = schedules.find((each) => each.property === property)?.rule ?? now.why ?? '';
+    const marks = [
+      ...(accepted.includes(property) ? ['(accepted)'] : []),
+      ...(now.claimed ? [] : ['(not claimed)']),
+      ...(change === 'sooner' ? ['(sooner than the baseline)'] : []),
+    ];
+    return `  ${oneLine(property).padEnd(width)}  ${oneLine([...marks, rule].join(' '))}`;
+  };
+  return [
+    paint.bold('Rules of the text that this departs from (--verbose has a run for each):'),
+    ...departures.map(lineOf),
+  ];
+}
+
+/** How to accept what sets the exit code. */
+function adviceLines(
+  departures: readonly ComparedProperty[],
+  { properties, claims = [], accepted = [] }: ComparisonResult,
+): readonly string[] {
+  const counts = (each: ComparedProperty): boolean => isWorse(each) && each.verdicts[1].claimed;
+  const brokenClaims = properties.filter((each) => counts(each) && !departures.includes(each));
+  const givenUp = [...new Set(brokenClaims.flatMap(({ property }) => claimOf(property as PropertyId) ?? []))];
+  const meant = [
+    ...(claims.some((claim) => claim.required && isLostToLies(claim)) ? [DISHONEST_COORDINATOR] : []),
+    ...departures.filter(counts).map(({ property }) => property),
+  ].filter((name) => !accepted.includes(name));
+  if (brokenClaims.length === 0)
+    return meant.length === 0
+      ? []
+      : wrapped(`If you mean this, run the command with --accept ${[...accepted, ...meant].join(',')}`);
+  const sentences = [
+    'A claim is broken, and --accept takes only departures from the other rules.',
+    ...(givenUp.length === 0
+      ? []
+      : [
+          `If you mean to give it up, write a list of \`claims\` into the draft that leaves out ${givenUp.join(', ')}.`,
+        ]),
+  ];
+  return wrapped(sentences.join(' '));
+}

@@ -1,0 +1,26 @@
+/** `finality compare --accept`: the departures that an author means. */
+import { nearestText } from '../../model/nearest-name.ts';
+import { DISHONEST_COORDINATOR, type Theorem } from '../../properties/theorems.ts';
+import { usageError } from '../input-error.ts';
+
+/** `properties`: the ids of all that are compared. */
+export function acceptedFrom(
+  list: string,
+  properties: readonly string[],
+  theorems: readonly Theorem[],
+): readonly string[] {
+  const isOfComposites = theorems.some(({ coordinator }) => coordinator === 'dishonest');
+  const known = [...new Set(properties), ...(isOfComposites ? [DISHONEST_COORDINATOR] : [])];
+  const names = [...new Set(list.split(',').map((name) => name.trim()))].sort();
+  for (const name of names) {
+    if (!known.includes(name))
+      throw usageError(`--accept: these drafts have no rule "${name}"; ${nearestText(name, known)}`);
+    const theorem = theorems.find(({ property }) => property === name);
+    if (theorem === undefined) continue;
+    const remedy = isOfComposites
+      ? 'a draft that gives it up lists what it keeps under `claims`'
+      : 'repair the draft, or compare it with a baseline that lacks the claim too';
+    throw usageError(`--accept: ${name} is the claim "${theorem.name}", which cannot be accepted as broken; ${remedy}`);
+  }
+  return names;
+}
