@@ -19,13 +19,16 @@ const LOGINS_IN_URLS: readonly RegExp[] = [
   /(https?:\/\/)[^\s/?#@"':]{16,}:?(?=@)/gi,
   /((?:nats|tls):\/\/)[^\s/?#@"':]+:?(?=@)/gi,
 ];
+/** An object, as a report prints it. Its own fields say whether they are secret. */
+const OBJECT = '\\{\\w+: ';
+const NAMED_VALUE = new RegExp(`(\\b${NAME}\\\\?["']?\\s*[=:]\\s*)(?!${OBJECT})${VALUE}`, 'gi');
 /** These tell a secret by the word before it. */
 const AFTER_A_NAME: readonly RegExp[] = [
   /(\bauthorization\\?["']?\s*[:=]\s*\\?["']?(?:(?:basic|bearer|digest|token)\s+)?)[^\s"',;]+/gi,
   /(\b(?:bearer|basic)\s+)[\w.~+/=-]{8,}/gi,
   /** In the query of a URL also short names. */
   /([?&](?:key|sig|signature|x-amz-signature|auth|code|pwd|pass|session(?:[_-]?id)?)=)[^\s&#"']+/gi,
-  new RegExp(`(\\b${NAME}\\\\?["']?\\s*[=:]\\s*)${VALUE}`, 'gi'),
+  NAMED_VALUE,
   /** `Pwd` of a connection string, which has other pairs beside it. */
   /(;\s*pwd\s*=\s*|\bpwd\s*=\s*(?=[^\s;]+;\s*\w[\w ]*=))(?:\{[^}\n]*\}|[^\s;"']+)/gi,
   /** Oracle's `user/password@host:port/service`. */
@@ -94,13 +97,14 @@ export const withoutValue = (header: string): string =>
 /**
  * Hides what looks like a secret, and every value that `given` (targets and commands), `headers` or the environment say
  * is one, wherever and however encoded it appears. `declared`: the variables that a file hands to its program. Their
- * values also count if they only look random.
+ * values also count if they only look random. `logged`: all values that the texts can quote, if those are known.
  */
 export function concealing(
   given: string | readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
   headers: readonly string[] = [],
   declared: readonly Variable[] = [],
+  logged?: LoggedValues,
 ): Conceal {
   const texts = [given, declared.map(([, value = '']) => value)].flat();
   const assigned = texts.flatMap((text) =>
@@ -124,7 +128,7 @@ export function concealing(
       (now, pattern) => now.replace(pattern, HIDDEN),
       logins.reduce((now, { password }) => now.replaceAll(`:${password}@`, `:${HIDDEN}@`), text),
     );
-  const byShape = (text: string): string => withoutMatches(text, PATTERNS);
+  const byShape = (text: string): string => withoutMatches(text, PATTERNS, logged);
   return Object.assign(
     inEveryText((text) => byShape(byValue(text, all))),
     {
@@ -149,9 +153,41 @@ export function concealingBesideNames(environment: NodeJS.ProcessEnv): <Value>(v
   return inEveryText((text) => withoutMatches(byValue(text), [...LOGINS_IN_URLS, BEARER_TOKEN, ...KNOWN_FORMS]));
 }
 
-function withoutMatches(text: string, patterns: readonly RegExp[]): string {
-  const hidden = (part: string): string =>
-    patterns.reduce((now, pattern) => now.replace(pattern, (_, kept: string) => `${kept}${HIDDEN}`), part);
+/** A report may quote, escape or shorten a value, but it keeps its beginning. */
+const beginningOf = (value: string): string => /[a-z\d]{1,3}/i.exec(value)?.[0] ?? '';
+const MAY_NAME_A_SECRET = /token|secret|pass|pwd|key|credential/i;
+const NO_SECRET = /^(?:[{[]|(?:true|false|null|-?\d{1,3})$)/;
+
+/**
+ * The values that a log has under the name of a secret. A model may have a field such as `token`, and in a sentence about it the
+ * next word is hidden only if it is one of these.
+ */
+export class LoggedValues {
+  private readonly beginnings = new Set<string>();
+
+  add(record: unknown): void {
+    const text = JSON.stringify(record, (_, value: unknown) => (typeof value === 'bigint' ? `${value}` : value));
+    if (!MAY_NAME_A_SECRET.test(text)) return;
+    for (const [whole, name = ''] of text.matchAll(NAMED_VALUE)) {
+      const value = whole.slice(name.length);
+      const isField = name.endsWith('":');
+      if (!isField || !NO_SECRET.test(value)) this.beginnings.add(beginningOf(value));
+    }
+  }
+
+  /** A quoted string is a value, wherever it comes from. */
+  has(word: string): boolean {
+    return /^\\?["']/.test(word) || this.beginnings.has(beginningOf(word));
+  }
+}
+
+function withoutMatches(text: string, patterns: readonly RegExp[], logged?: LoggedValues): string {
+  const without = (part: string, pattern: RegExp): string =>
+    part.replace(pattern, (whole, kept: string) => {
+      const isOwnWord = pattern === NAMED_VALUE && logged?.has(whole.slice(kept.length)) === false;
+      return isOwnWord ? whole : `${kept}${HIDDEN}`;
+    });
+  const hidden = (part: string): string => patterns.reduce(without, part);
   const lines = hidden(text).split(ESCAPED_SPACE);
   return lines.length === 1 ? lines.join('') : lines.map(hidden).join('');
 }

@@ -1,7 +1,9 @@
 /** `finality draft`: a draft as a file to start from, and what a draft says: readings, rules, machines as statecharts. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Command } from 'commander';
+import { inspect } from 'node:util';
+import { Command, Option } from 'commander';
 import { type Draft, parseDraft, REFERENCE } from '../../model/composite/draft.ts';
 import { MACHINES } from '../../model/composite/machines.ts';
 import { mutationsOf } from '../../model/composite/mutations.ts';
@@ -93,6 +95,7 @@ function starter(file: string, base: string): string {
 
 interface ShowOptions {
   readonly chart?: string;
+  readonly editable?: string;
   readonly svg?: string;
   readonly json?: boolean;
 }
@@ -105,6 +108,12 @@ function showCommand(): Command {
       'reference, published, gate-reference or saga-reference, then +switch=value or +M-nn; or a file',
     )
     .option('--chart <machine>', `only the Mermaid text of one machine; of a composite: ${MACHINES.join(', ')}`)
+    .addOption(
+      new Option(
+        '--editable <machine>',
+        'only one machine, as redraw() edits it: its id, nested states, guards and actions',
+      ).conflicts(['chart', 'json', 'svg']),
+    )
     .option('--svg <folder>', 'also write every chart there as SVG')
     .option('--json', "print as JSON, with each machine's definition in XState's form")
     .addHelpText(
@@ -118,10 +127,11 @@ Exit codes: 0 printed; 64 usage; 65 a draft file that cannot be used.
 Examples:
   finality draft show published > published.md
   finality draft show ./my-draft.ts --chart child
+  finality draft show gate-reference --editable delegator
   finality draft show published --svg charts > published.md
   finality draft show examples/systems/lease.ts`,
     )
-    .action(async (name: string, { chart, svg, json }: ShowOptions) => {
+    .action(async (name: string, { chart, editable, svg, json }: ShowOptions) => {
       const own = systemDefinitionIn(name);
       const family = own === undefined ? familyFrom(name) : undefined;
       const refuseChart = (kinds: readonly string[]): void => {
@@ -129,12 +139,14 @@ Examples:
           throw usageError(`--chart ${chart}: there is ${kinds.join(', ')}`);
       };
       if (own !== undefined) {
+        if (editable !== undefined) throw usageError('--editable is for drafts: edit a system of your own in its file');
         refuseChart(Object.keys(own.definition.roles));
         const { graphs, data, text } = shownSystem(orThrow(name, mutantOf(own, own.more)));
         if (svg !== undefined) await writeCharts(graphs, svg);
         return print(data.charts[chart ?? ''] ?? (json === true ? JSON.stringify(data, null, 2) : text));
       }
       const shown: Shown = family === undefined ? shownComposite(draftFrom(name)) : shownFamily(family, name);
+      if (editable !== undefined) return print(editableText(shown, editable));
       refuseChart([...shown.sources.keys()]);
       if (svg !== undefined)
         await writeCharts(
@@ -222,14 +234,20 @@ function dataOf({ name, base, written, changes, sources, additions }: Shown) {
     ...changes,
     ...additions,
     charts: ofEach(chartOf),
-    definitions: ofEach((source) =>
-      isWritten(source)
-        ? machineDefinition(source, Object(source.config.context))
-        : isClosed(source)
-          ? source.definition
-          : prunedChart(source),
-    ),
+    definitions: ofEach(definitionOf),
   };
+}
+
+function definitionOf(source: Source): unknown {
+  if (isWritten(source)) return machineDefinition(source, Object(source.config.context));
+  return isClosed(source) ? source.definition : prunedChart(source);
+}
+
+function editableText({ sources }: Shown, machine: string): string {
+  const source = sources.get(machine);
+  if (source === undefined) throw usageError(`--editable ${machine}: there is ${[...sources.keys()].join(', ')}`);
+  const chart = inspect(definitionOf(source), { depth: null, maxArrayLength: null, compact: 6, breakLength: 140 });
+  return `// Branches that this draft never takes are left out, so find a branch by its guard, and not by its place.\n${chart}`;
 }
 
 function textOf(draft: Shown): string {

@@ -1,4 +1,5 @@
 /** `finality list WHAT`: the project's tables, as they are in the code. */
+
 import { Command } from 'commander';
 import { BINDING_MUTATIONS } from '../../model/composite/binding-mutations.ts';
 import { CLAIM_NAMES, CLAIMS } from '../../model/composite/claims.ts';
@@ -6,8 +7,10 @@ import { REFERENCE } from '../../model/composite/draft.ts';
 import { MUTATIONS, mutationsOf } from '../../model/composite/mutations.ts';
 import { RULE_NAMES, RULES, valuesOfRule } from '../../model/composite/rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
+import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import { DELEGATION_MUTATIONS } from '../../model/delegation/mutations.ts';
 import { CLAUSES, EXPECTED_VERDICTS } from '../../model/registry/index.ts';
+import { SAGA_FAMILY } from '../../model/saga/draft.ts';
 import { SAGA_MUTATIONS } from '../../model/saga/mutations.ts';
 import { claimOf } from '../../properties/claims.ts';
 import { DOCUMENT_MUTATIONS } from '../../properties/lint/document-mutations.ts';
@@ -72,19 +75,19 @@ const LISTINGS: Readonly<Record<string, Listing>> = {
   },
   rules: {
     about: 'the decisions that a draft file can change',
-    headings: ['rule', 'values (reference first)', 'changed by', 'what it decides'],
+    headings: ['rule', 'values (reference first)', 'changed by', 'of', 'what it decides'],
     rows: () =>
-      RULE_NAMES.map((name) => [
+      rules().map(({ name, values, changedBy, of, about }) => [
         name,
-        valuesOfRule(name).join(', '),
-        mutationsOf(name)
-          .map(({ id }) => id)
-          .join(' '),
-        RULES[name].about,
+        values.join(', '),
+        changedBy.map(({ id }) => id).join(' '),
+        of,
+        about,
       ]),
+    /** Families share names, so those of the delegation gate and of sagas have the prefix of their drafts. */
     data: () =>
       Object.fromEntries(
-        RULE_NAMES.map((name) => [name, { values: valuesOfRule(name), reference: REFERENCE.rules[name] }]),
+        rules().map(({ prefix, name, values, reference }) => [`${prefix}${name}`, { values, reference }]),
       ),
   },
   claims: {
@@ -154,6 +157,30 @@ const LISTINGS: Readonly<Record<string, Listing>> = {
     data: () => CLAUSES,
   },
 };
+
+function rules() {
+  const ofComposites = RULE_NAMES.map((name) => ({
+    name,
+    prefix: '',
+    of: 'composites',
+    values: valuesOfRule(name),
+    reference: REFERENCE.rules[name],
+    changedBy: mutationsOf(name),
+    about: RULES[name].about,
+  }));
+  const ofOthers = [GATE_FAMILY, SAGA_FAMILY].flatMap(({ prefix, of, rules: table, mutations: all }) =>
+    Object.entries(table).map(([name, { values, wrong = [], about }]) => ({
+      name,
+      prefix,
+      of,
+      values: [...values, ...wrong],
+      reference: values[0],
+      changedBy: all.filter(({ change }) => name in change),
+      about,
+    })),
+  );
+  return [...ofComposites, ...ofOthers];
+}
 
 function mutants() {
   return ROLES.flatMap(({ name: role, mutants = [] }) =>

@@ -15,7 +15,7 @@ import { legEvent } from './heard-events.ts';
 import { BUILT, CHARTS, type ChartName, kindOfChart, MACHINES, type MachineKind } from './machines.ts';
 import { CALLER, computedIn, LOG_CLIENT, type OpenPart, outputsIn } from './open-part.ts';
 import { type Surroundings, within } from './own-machines.ts';
-import { checkOutput, checkTags, tagsOf } from './own-outputs.ts';
+import { checkOutput, checkTags, LOG_OF_ROLES, tagsOf } from './own-outputs.ts';
 
 /** A message, order or timer on its way. `to`: a role; undefined if it is computed, or a reply. */
 interface Sent {
@@ -146,6 +146,7 @@ class Names {
     if (role === CALLER && type === 'ANSWER') return;
     if (role === CALLER)
       throw new NameRefused(type, `a ${CALLER} does not take "${type}"`, nearestText(type, ['ANSWER']));
+    if (role === 'log') throw new NameRefused(type, `it sends "${type}" to the log`, LOG_OF_ROLES);
     const all = [...ADDRESSED, ...this.roles.keys()];
     const isBuiltIn = (MACHINES as readonly (string | undefined)[]).includes(role);
     if (role !== undefined && !isBuiltIn && !all.includes(role))

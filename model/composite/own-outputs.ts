@@ -43,6 +43,15 @@ function oneOf(what: string, value: unknown, known: readonly string[]): void {
   if (!known.includes(name)) throw new NameRefused(name, `"${name}" is no ${what}`, nearestText(name, known));
 }
 
+export const LOG_OF_ROLES =
+  'the built-in log takes only a read, and a cas of COMMIT or ABORT. For more, write a log made of roles, with a logClient, as in examples/drafts/log-that-forgets.ts and log-with-epochs.ts';
+
+function ofTheLog(what: string, value: unknown, known: readonly string[]): void {
+  const name = String(value);
+  if (!known.includes(name))
+    throw new NameRefused(name, `"${name}" is no ${what}`, `${nearestText(name, known)}; ${LOG_OF_ROLES}`);
+}
+
 function refuseMembers(what: string, value: object, known: readonly string[]): void {
   for (const name of Object.keys(value)) oneOf(`member of ${what}`, name, known);
 }
@@ -69,6 +78,8 @@ function checkPrepare(message: { readonly retry?: unknown }): void {
 
 /** Throws if the engines would not play the output as it is meant. `event` is what the machine reacts to. Returns notes. */
 export function checkOutput(kind: MachineKind, event: string, output: Output): readonly string[] {
+  if (output.type === 'send' && output.to === 'log')
+    throw new NameRefused('sendTo', 'it sends a message to the log', LOG_OF_ROLES);
   const isAddressed = output.type === 'send' && output.to !== undefined && (kind === 'head' || kind === 'child');
   if (output.type === 'send' && output.to !== undefined && !isAddressed)
     throw new NameRefused(
@@ -91,13 +102,10 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
       ];
     case 'call': {
       const { access } = output;
-      oneOf('operation of the log', access?.operation, ['read', 'cas']);
-      refuseMembers(
-        'this access',
-        access,
-        access.operation === 'read' ? ['operation'] : ['operation', 'value', 'guarded'],
-      );
-      if (access.operation === 'cas') oneOf('value of the log', access.value, DECISIONS);
+      ofTheLog('operation of the log', access?.operation, ['read', 'cas']);
+      const fields = access.operation === 'read' ? ['operation'] : ['operation', 'value', 'guarded'];
+      for (const name of Object.keys(access)) ofTheLog('member of this access', name, fields);
+      if (access.operation === 'cas') ofTheLog('value of the log', access.value, DECISIONS);
       return [];
     }
     case 'arm':

@@ -22,8 +22,18 @@ interface WithDelegationMachines extends Pick<FamilyDraft, 'written'> {
   readonly omission?: LeftOut<DelegationMachineKind>;
 }
 
+const MAX_KEPT = 32;
+const kept = new Map<string, RoleMachine>();
+
+/** Equal rules and tasks get the same machine, so that all searches share the reactions that were computed. */
 export function builtForDelegation(rules: DelegationRules, task: Task, kind: DelegationMachineKind): RoleMachine {
-  return kind === 'delegator' ? delegatorMachine(rules, task) : organizationMachine(rules, task.effects, task);
+  const key = JSON.stringify([kind, rules, needsOfTask(task)]);
+  const machine =
+    kept.get(key) ??
+    (kind === 'delegator' ? delegatorMachine(rules, task) : organizationMachine(rules, task.effects, task));
+  if (kept.size >= MAX_KEPT) kept.clear();
+  kept.set(key, machine);
+  return machine;
 }
 
 export function givenForDelegation(

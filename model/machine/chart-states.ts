@@ -54,6 +54,10 @@ function shapeOf(context: object): string | undefined {
   });
 }
 
+/** Most events have no handler in a state. For those, XState need not be asked, nor the clock be watched. */
+const mayHandle = ({ _nodes }: AnyMachineSnapshot, { type }: EventObject): boolean =>
+  _nodes.some(({ transitions }) => transitions.has(type) || [...transitions.keys()].some((key) => key.includes('*')));
+
 export class ChartStates {
   readonly initial: ChartState;
   private readonly source: RoleMachine;
@@ -109,6 +113,7 @@ export class ChartStates {
     const { role, alphabet } = this.source;
     const event = alphabet[number];
     if (event === undefined) throw new RangeError(`${role}: no event ${number}`);
+    if (!mayHandle(snapshot, event)) return null;
     const after = this.checkedAfter(snapshot, key, event);
     if (after === undefined) return null;
     const outputs = this.actions.map(({ type, params }): Output => {

@@ -1,6 +1,7 @@
 /**
  * JavaScript drops an argument that a function does not take. The functions that authors call refuse it, unless the model is the same
- * without it: a number, or data that no code reads. Files with those have always been judged rightly, so they only get a warning.
+ * without it: a number, a string that names nothing in the charts, or data that no code reads. Files with those
+ * have always been judged rightly, so they only get a warning.
  */
 import { isObject } from '../input.ts';
 import { isInStep } from './ambient.ts';
@@ -10,6 +11,8 @@ interface Remark {
   readonly text: string;
   /** The fields of data that goes nowhere. */
   readonly fields: readonly string[];
+  /** The strings that go nowhere. */
+  readonly strings?: readonly string[];
 }
 
 type AnyFunction = (...given: never[]) => unknown;
@@ -34,9 +37,17 @@ export function placeOfCall(called: AnyFunction): string {
 }
 
 /** The remark stays with the value, for `remarksIn`. What a step makes is in no definition, so it is refused there. */
-export function withRemark<Value>(value: Value, text: string, fields: readonly string[] = []): Value {
+export function withRemark<Value>(
+  value: Value,
+  text: string,
+  fields: readonly string[] = [],
+  strings: readonly string[] = [],
+): Value {
   if (isInStep()) throw new TypeError(text);
-  return Object.defineProperty(value, REMARK, { value: { text, fields } satisfies Remark, configurable: true });
+  return Object.defineProperty(value, REMARK, {
+    value: { text, fields, strings } satisfies Remark,
+    configurable: true,
+  });
 }
 
 /** The arguments after the first `count`. The index and the list that `names.map(send)` adds are not the author's. */
@@ -46,7 +57,9 @@ export function surplusOf(given: readonly unknown[], count: number): readonly un
   return isCallback ? [] : given.slice(count).filter((each) => each !== undefined && each !== null);
 }
 
-const isData = (value: unknown): boolean => typeof value === 'number' || (isObject(value) && !('type' in value));
+const isString = (value: unknown): value is string => typeof value === 'string';
+const isData = (value: unknown): boolean =>
+  isString(value) || typeof value === 'number' || (isObject(value) && !('type' in value));
 
 function checking<Make extends AnyFunction>(name: string, make: Make, isHarmless: (value: unknown) => boolean): Make {
   const checked = (...given: never[]): unknown => {
@@ -57,8 +70,13 @@ function checking<Make extends AnyFunction>(name: string, make: Make, isHarmless
     const isIndex = given.length === 2 && typeof given[1] === 'number' && linesOfCallers(checked)[0] === undefined;
     if (!isIndex && !surplus.every(isHarmless))
       throw new TypeError(`${name}() ${takes}, so the rest would have no effect`);
-    const fields = surplus.flatMap((each) => Object.keys(Object(each)));
-    return withRemark(make(...given), `${name}()${placeOfCall(checked)} ${takes}, so the rest has no effect`, fields);
+    const fields = surplus.filter(isObject).flatMap(Object.keys);
+    return withRemark(
+      make(...given),
+      `${name}()${placeOfCall(checked)} ${takes}, so the rest has no effect`,
+      fields,
+      surplus.filter(isString),
+    );
   };
   return checked as Make;
 }
@@ -69,6 +87,16 @@ export const withoutSurplus = <Make extends AnyFunction>(name: string, make: Mak
 
 /** For a function that makes an action. */
 export const checkedAction = <Make extends AnyFunction>(name: string, make: Make): Make => checking(name, make, isData);
+
+/** For a function that makes a condition on a tag. */
+export const checkedCondition = <Make extends AnyFunction>(name: string, make: Make): Make =>
+  checking(name, make, isString);
+
+/** The tags, events and timers of a state. */
+function namesOf(part: unknown): readonly unknown[] {
+  if (!isObject(part)) return [];
+  return [part.tags, Object.keys(Object(part.on)).map((event) => event.replace(/^TIMER\./, ''))].flat();
+}
 
 const OWN_FIELD = /\b(?:context|input)\??\.[\w$]+/g;
 
@@ -84,13 +112,15 @@ function namesReadIn(parts: ReadonlySet<unknown>): readonly string[] {
   return [...(machines.length > 0 ? partsOf(machines) : parts)].flatMap(namesReadBy);
 }
 
-/** `refusal`: a machine reads data that never arrives, so another model than the author's would be judged. */
+/** `refusal`: a machine reads data that never arrives, or a name is dropped, so another model than the author's would be judged. */
 export function remarksIn(written: unknown): { readonly warnings: readonly string[]; readonly refusal?: string } {
   const parts = partsOf(written);
   const remarks = [...parts].flatMap((part): Remark | [] => Object(part)[REMARK] ?? []);
   const warnings = [...new Set(remarks.map(({ text }) => text))];
   const words = new Set(remarks.length === 0 ? [] : namesReadIn(parts));
-  for (const { text, fields } of remarks) {
+  for (const { text, fields, strings = [] } of remarks) {
+    const name = strings.find((string) => [...parts].some((part) => namesOf(part).includes(string)));
+    if (name !== undefined) return { warnings, refusal: `${text}, although a chart has "${name}"` };
     const read = fields.find((field) => words.has(field));
     if (read !== undefined) return { warnings, refusal: `${text}, although a machine reads "${read}"` };
   }

@@ -2,7 +2,7 @@
  * A protocol of one's own: a coordinator, what it remembers of each participant, and the participants, each as a small XState chart; what
  * happens by itself; and what must never be true. A file exports one as its default, and `sim`, `verify`, `replay` and `mutate` take it.
  */
-import { checkedAction, withoutSurplus } from '../machine/surplus.ts';
+import { checkedAction, checkedCondition, withoutSurplus } from '../machine/surplus.ts';
 
 /** An output of a chart: a message, an order, an alarm clock. */
 export interface Action {
@@ -117,12 +117,15 @@ export const startTimer = checkedAction(
 );
 export const stopTimer = checkedAction('stopTimer', (timer: string): Action => ({ type: 'disarm', params: { timer } }));
 
-export const coordinatorIs = withoutSurplus('coordinatorIs', (tag: string): Condition => ({ of: 'coordinator', tag }));
-export const every = withoutSurplus('every', (tag: string) => ({ of: 'every', tag }) as const);
-export const some = withoutSurplus('some', (tag: string) => ({ of: 'some', tag }) as const);
-export const no = withoutSurplus('no', (tag: string) => ({ of: 'no', tag }) as const);
+export const coordinatorIs = checkedCondition(
+  'coordinatorIs',
+  (tag: string): Condition => ({ of: 'coordinator', tag }),
+);
+export const every = checkedCondition('every', (tag: string) => ({ of: 'every', tag }) as const);
+export const some = checkedCondition('some', (tag: string) => ({ of: 'some', tag }) as const);
+export const no = checkedCondition('no', (tag: string) => ({ of: 'no', tag }) as const);
 /** A quorum: so many participants or more. */
-export const atLeast = withoutSurplus(
+export const atLeast = checkedCondition(
   'atLeast',
   (least: number, tag: string) => ({ of: 'at least', least, tag }) as const,
 );

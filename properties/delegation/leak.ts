@@ -41,8 +41,9 @@ export const GATE_LEAK = defineProperty<Whole, null>({
     whole: { isShared: false, unwanted: false, standing: 0, isReleased: false, isWrittenOff: false, hadEffects: false },
     child: null,
     step(whole, child, observation) {
-      /** A recorded trace may show a person's decision but not the resulting entry. */
-      const isDecided = witness === 'recorder' && observation.type === 'writeoff.decided';
+      /** In a model only a person's decision counts. A recorded trace may show that, or only the resulting entry. */
+      if (witness === 'model' && observation.type === 'obligation') return { whole, child };
+      const isDecided = witness !== 'harness' && observation.type === 'writeoff.decided';
       const after = isDecided ? { ...whole, isWrittenOff: true } : counted(whole, observation);
       return {
         whole: after,

@@ -10,7 +10,7 @@ import { counted, grouped } from '../characters.ts';
 import { findingsChecks } from '../draft-checks.ts';
 import { PLAIN, verdictText } from '../paint.ts';
 import { runLines } from './failure.ts';
-import { BASIS, FURTHER_QUESTIONS, NITS, PITFALLS } from './review-notes.ts';
+import { BASIS, FURTHER_QUESTIONS, NITS, PITFALLS, RECOMMENDED_DRAFT } from './review-notes.ts';
 
 const list = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
 const block = (language: string, lines: readonly string[]): string => [`\`\`\`${language}`, ...lines, '```'].join('\n');
@@ -41,7 +41,7 @@ export function findingsText(result: FindingsResult): string {
     'The text does not ask for any of these, so they are no defects of it. The model checker finds a violation for each, and checks its remedy.',
     pitfallTable(findings),
     '## All repairs together',
-    ...allRepairs(findings),
+    ...allRepairs(),
     ...pairs(neighbours),
   ].join('\n\n');
 }
@@ -100,12 +100,10 @@ function pitfallTable(findings: readonly FindingResult[]): string {
   return ['| Id | Mistake | Harm | Remedy | Its check |', '| --- | --- | --- | --- | --- |', ...rows].join('\n');
 }
 
-function allRepairs(findings: readonly FindingResult[]): readonly string[] {
-  const switches = findings.flatMap(({ repair }) => repair.change).filter((each) => each.includes('='));
-  const draft = ['published', ...new Set(switches), 'A6_scope=per_party'].join('+');
+function allRepairs(): readonly string[] {
   return [
-    'Our model `published` takes the literal reading of the text, but follows the pseudocode in issue 1. With the repairs and remedies above, this command proves both theorems of it for any number of children:',
-    block('sh', [`finality prove --draft ${draft}`]),
+    'Our model `published` takes the literal reading of the text, but follows the pseudocode in issue 1. With the repairs that the issues recommend, this command proves both theorems of it for any number of children, crashes, outages and lost replies. Its coordinator is honest, its log checks neither votes nor handles, and a prepare does not read the log:',
+    block('sh', [`finality prove --allow usual --draft ${RECOMMENDED_DRAFT}`]),
   ];
 }
 

@@ -8,8 +8,22 @@ export const BASIS: readonly string[] = [
   'Ids such as AMB-03 and RCPT (a receipt must be true) are ours, and `finality explain` takes them. The commands run in a clone of composite-finality, and nothing here depends on running them.',
 ];
 
+/** The published text with the repair that each issue recommends, and with no other. */
+export const RECOMMENDED_DRAFT = [
+  'published',
+  'decision_trust=reread',
+  'A7=on',
+  'drive_all=true',
+  'commit_writers=ehc_holder',
+  'provider_autovoid=none',
+  'contained=covering',
+  'cdl_key=id_and_digest',
+  'A6_scope=per_party',
+].join('+');
+
 export const FURTHER_QUESTIONS: readonly string[] = [
   '**What does a sink do with a late prepare?** Section 11 does not cover one that arrives after the decision, or with a handle that was released. Does the handle draft? (AMB-04)',
+  '**What happens if the handle of a child is revoked between its prepare and the decision?** The text checks H_i at the prepare, and covers a revocation after COMMIT, but not one in between. We suggest: "The child SHOULD attempt a CAS of ABORT, and MUST then follow the value of the CDL." Our model has both this reading and the one that ignores the revocation, as the switch `revoke_window`. (AMB-16)',
   '**Who declares `CannotPost`?** Section 15 treats it as permanent, but a legal stop can be lifted. We suggest: "A sink that has reported that it cannot post MUST NOT post under that handle." (AMB-17)',
 ];
 

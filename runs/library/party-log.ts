@@ -12,7 +12,7 @@ import { withoutSecrets } from '../inputs/recorded.ts';
 import { streamInto } from '../inputs/stream.ts';
 import { type SystemOptions, systemGiven, testedRoleOf } from '../inputs/tested-role.ts';
 import { PARTY } from '../roles.ts';
-import { concealing } from '../secrets.ts';
+import { concealing, LoggedValues } from '../secrets.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { type CheckOptions, sourceOf, type TraceInput } from './check.ts';
@@ -48,7 +48,9 @@ export async function checkPartyLog(
   const nameOf = (index: number): string => (all.length === 1 ? (options.name ?? 'the log') : `log ${index + 1}`);
   const logs = all.map((each, index) => ({ log: each, name: isPath(each) ? pathOf(each) : nameOf(index) }));
   const complete = options.complete === true;
-  const result = await withoutSecrets(concealing([], process.env), () => resultOfLogs(logs, system, complete));
+  const values = new LoggedValues();
+  const conceal = concealing([], process.env, [], [], values);
+  const result = await withoutSecrets(conceal, () => resultOfLogs(logs, system, complete, values));
   const asked = complete && { effort: { with: ['--complete'] } };
   const plan = {
     role: PARTY.name,
@@ -80,26 +82,31 @@ async function resultOfLogs(
   logs: readonly NamedLog[],
   system: ReturnType<typeof systemGiven>,
   isComplete: boolean,
+  values: LoggedValues,
 ): Promise<ConformanceResult> {
   const check = new LogCheck(system.definition);
   for (const each of logs) {
     if (logs.length > 1) check.beginFile(each.name);
-    await readInto(check, each);
+    await readInto(check, each, values);
   }
   const readFields = (role: string) => testedRoleOf(system, role).readFields();
   const names = logs.length > 1 ? logs.map(({ name }) => name) : undefined;
   return PARTY.resultOfLog(check, { name: nameOfAll(logs), logs: names, isComplete, system: system.name, readFields });
 }
 
-async function readInto(check: LogCheck, { log, name }: NamedLog): Promise<void> {
+async function readInto(check: LogCheck, { log, name }: NamedLog, values: LoggedValues): Promise<void> {
   /** A log has what a program may say on the wire, which is more than a document may have. */
   const lines = new JsonLines(MAXIMUM_LINE, { nesting: MAX_NESTING, characters: 'any' });
+  const read = (line: Parameters<LogCheck['read']>[0]): void => {
+    values.add(line);
+    check.read(line);
+  };
   const write = (chunk: Uint8Array) => {
-    for (const line of lines.write(chunk)) check.read(line);
+    for (const line of lines.write(chunk)) read(line);
     return parsed(null);
   };
   orThrow(name, await streamInto(sourceOf(log), write));
-  for (const line of lines.end()) check.read(line);
+  for (const line of lines.end()) read(line);
   if (check.records === 0 && check.gap !== undefined)
     throw badInput(`${name} is no log of a party: ${check.gap}`, 'see "Logs" in docs/party-contract.md');
 }

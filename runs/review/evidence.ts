@@ -12,6 +12,8 @@ export interface Search {
   readonly options: VerifyOptions;
   /** The options that the repair replaces. */
   readonly repair: VerifyOptions;
+  /** If the repair weakens the claim: the property that states the weaker one. */
+  readonly weakerProperty?: string;
 }
 
 /** Seeded runs are left out, since they have other faults than the search. */
@@ -28,25 +30,35 @@ function flagsOf([option, value]: readonly [string, unknown]): readonly string[]
 const commandOf = (search: Search): string =>
   ['finality verify', search.file ?? [], ...Object.entries(optionsOf(search)).map(flagsOf)].flat().join(' ');
 
+/** The draft of a search, if that is a file among the examples. */
+const draftFileOf = ({ options: { draft } }: Search): string | undefined =>
+  typeof draft === 'string' && draft.startsWith('examples/') ? draft : undefined;
+
 /** Only the search's own property is read, so closure is judged only where that is asked for. */
 function resultOf(search: Search): Promise<VerificationResult> {
   const file = search.file === undefined ? STRICT_EXAMPLE : packaged(search.file);
-  return verificationOf(file, { ...optionsOf(search), closure: search.options.liveness === true });
+  const draftFile = draftFileOf(search);
+  return verificationOf(file, {
+    ...optionsOf(search),
+    ...(draftFile && { draft: packaged(draftFile) }),
+    closure: search.options.liveness === true,
+  });
 }
 
 export async function runOf(search: Search): Promise<Pick<ReviewEvidence, 'command' | 'run'>> {
   const command = commandOf(search);
   const found = (await resultOf(search)).failures.find(({ property }) => property === search.property);
   if (found === undefined) return { command, run: null };
-  /** The name of a system, and so the id of its failure, has the path at which the package is installed. */
-  const portable = search.file === undefined ? {} : { id: search.property, draft: search.file };
+  /** The name of a file, and so the id of its failure, has the path at which the package is installed. */
+  const file = search.file ?? draftFileOf(search);
+  const portable = file === undefined ? {} : { id: search.property, draft: file };
   return { command, run: { ...found, ...portable, replay: command } };
 }
 
 export async function evidenceOf(search: Search): Promise<ReviewEvidence> {
   const repaired = { ...search, options: { ...search.options, ...search.repair } };
   const { properties, states } = await resultOf(repaired);
-  const verdict = properties.find(({ property }) => property === search.property)?.verdict;
+  const verdict = properties.find(({ property }) => property === (search.weakerProperty ?? search.property))?.verdict;
   const repair = verdict === 'held' || verdict === 'violated' ? verdict : 'not judged';
   return { ...(await runOf(search)), repairCommand: commandOf(repaired), repair, states };
 }

@@ -56,11 +56,11 @@ export const ISSUES: readonly Issue[] = [
       '> The CDL MUST refuse a CAS of COMMIT unless it carries an authenticated PREPARED receipt, bound to d(C), from every required child.',
     ),
     checked:
-      'The first change says what `finality prove` proves of our model. The repaired model has the second, with the same faulty coordinator. It does not cover forged receipts.',
+      'The repaired model has the first change: only the coordinator can write COMMIT, and it is trusted. Its log checks no receipt. The check of issue 4 shows that Theorem 1, the narrowed claim, needs no such trust.',
     search: {
       property: 'NoSplit',
       options: { draft: 'reference+coordinator=rogue+late_prepare=accept', allow: 'rogue,refusal' },
-      repair: { draft: 'reference+coordinator=rogue+late_prepare=accept+commit_guard=log_checks_votes' },
+      repair: { draft: 'reference+late_prepare=accept+commit_writers=ehc_holder', allow: 'refusal' },
     },
   },
   {
@@ -171,11 +171,12 @@ export const ISSUES: readonly Issue[] = [
       '> t_chk is the time of the last check of EH_C before the CAS. A revocation after t_chk is handled like one after t_dec.',
     ),
     checked:
-      'The weaker formula only restates the procedure. To keep the stronger one, the log must check the handle as part of the write, which the repaired model does.',
+      'The repaired model has the same procedure, and the weaker formula as its property `currentAtCheck`. The command still warns of the stronger one (CUR). To keep that, the log would have to check the handle as part of the write.',
     search: {
       property: 'CUR',
       options: { draft: 'reference+ehc_check=before_cas', allow: 'revocation', logAccess: 'split' },
-      repair: { draft: 'reference' },
+      repair: { draft: 'examples/review/checked-handle.ts' },
+      weakerProperty: 'currentAtCheck',
     },
   },
   {
@@ -224,16 +225,17 @@ export const ISSUES: readonly Issue[] = [
     where: 'Section 16 (A6).',
     says: 'From some moment on the log is reachable. A6 does not say for whom, although `PreventionWellFormed` suggests every party.',
     problem:
-      'If it is enough that the coordinator reaches the log, a child may never do so. Here `pay` goes on asking for ever:',
-    consequence: 'The reservation is never released. After a COMMIT, the child would never post.',
+      'If it is enough that the coordinator reaches the log, a child may never do so. The draft file of this search leaves out the runs that abort. Here COMMIT is recorded, and both children go on asking for ever:',
+    consequence:
+      'No child ever posts, so neither `Effect(C)` nor `Abort(C)` comes to hold. After an ABORT, such a child would keep its reservation for ever, and Theorem 2 would still hold, because `Abort(C)` demands no release. If closure is meant to free every reservation, the theorem should say so. Our property T2 does.',
     proposal: paragraphs(
       'If the answer is yes, write:',
       '> A6: for the coordinator and for every required child x, eventually the CDL is always reachable by x.',
     ),
-    checked: 'The repaired model assumes that.',
+    checked: 'The repaired model assumes that, and has the runs that abort too.',
     search: {
       property: 'T2',
-      options: { draft: 'reference+A6_scope=global', allow: 'unreachable', liveness: true },
+      options: { draft: 'examples/review/after-commit.ts', allow: 'unreachable', liveness: true },
       repair: { draft: 'reference' },
     },
   },

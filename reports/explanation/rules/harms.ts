@@ -71,7 +71,7 @@ export const HARMS: readonly Harm[] = [
   harm('CEF-COO-12 CEF-PRE-09', 'a payment is reported as made, but the provider does not have it'),
   harmFor('CEF-PRE-07', ['sink/repeat-reserved-again', 'sink/overlap-reserved-twice'], 'money was reserved twice for one payment'),
   harmFor('CEF-PRE-08 CEF-PRE-10 CONTRACT-STATES', ['sink/record-dropped', 'sink/promise-lost-in-restart'], 'a promise to pay was lost or broken, so a committed payment is never made'),
-  harm('CEF-THM-I2 CEF-HLD-03 CEF-THM-08 I2 I2w I4 NO-TIMEOUT-RELEASE', 'reserved money was given back although the transaction could still commit, or had committed'),
+  harm('CEF-THM-I2 CEF-HLD-03 CEF-THM-08 I2 I2w I4 NO-TIMEOUT-RELEASE', 'reserved money was given back without evidence from the log that the transaction was aborted'),
   harm('CEF-PRE-08 CEF-PRE-10 DURA', 'a promise to pay was lost or broken, so a committed payment is never made'),
   harmFor('CEF-THM-A4', ['sink/final-refusal-ignored', 'sink/no-alert', 'sink/alert-not-repeated'], 'a payment that the provider refused for good is not reported as failed'),
   harm('CEF-THM-A4', 'a committed payment was given up'),

@@ -213,7 +213,8 @@ function committed(path: string, revision: string): Parsed<Uint8Array> {
 
 function run(draft: DraftText, reader: readonly string[]): Parsed<DraftAnswer> {
   const seconds = Number(process.env.FINALITY_DRAFT_SECONDS ?? '') || MOST_SECONDS;
-  const limits = [`--max-old-space-size=${MOST_MEMORY}`, '--no-warnings'];
+  /** The process ends before inlined code has repaid its compilation. */
+  const limits = [`--max-old-space-size=${MOST_MEMORY}`, '--no-warnings', '--no-turbo-inlining'];
   const limited = ['-c', `ulimit -S -t ${Math.ceil(seconds)}; exec "$0" "$@"`, process.execPath];
   const { output, error, signal, status } = spawnSync('/bin/sh', [...limited, ...limits, ...reader], {
     input: JSON.stringify(draft),

@@ -4,7 +4,7 @@
  */
 import { readFileSync, writeSync } from 'node:fs';
 import { createJiti } from 'jiti';
-import * as finality from '../../../index.ts';
+import * as authoring from '../../../model/authoring.ts';
 import { xstate } from '../../../model/composite/draft-imports.ts';
 import { installStandIns } from '../../../model/machine/ambient.ts';
 import { closedDefinition, type DraftAnswer, type DraftText, thrownBy } from './closing.ts';
@@ -49,7 +49,20 @@ function written(bytes: Uint8Array): number {
   }
 }
 
+const NAMED_IMPORTS = /^import \{([^}]*)\} from ['"](composite-finality|xstate)['"]/gm;
+
+/** Loading the whole library takes a third of the time, and few files need it. In doubt, it is loaded. */
+function mayNeedLibrary(source: string): boolean {
+  const isForAuthors = (name: string): boolean => name === '' || name.startsWith('type ') || name in authoring;
+  const rest = source.replace(NAMED_IMPORTS, (statement, names: string, from: string) =>
+    from === 'xstate' || names.split(',').every((name) => isForAuthors(name.trim())) ? '' : statement,
+  );
+  return /\b(import|require)\b|\bfrom\s*['"]/.test(rest);
+}
+
 const { path, text, more, acts } = JSON.parse(readFileSync(0, 'utf8')) as DraftText;
+const finality = mayNeedLibrary(text) ? await import('../../../index.ts') : authoring;
+
 async function answer(): Promise<DraftAnswer> {
   try {
     say('@running the file');

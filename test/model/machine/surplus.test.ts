@@ -64,10 +64,12 @@ test.each<[string, (given: Given) => unknown]>([
   ['in a callback', ({ redraw }) => ['x'].map((tag) => redraw(tagging(tag)))],
   ['behind a condition', ({ redraw, role }) => role === 'child' && redraw(tagging('x'))],
   ['under another name', ({ redraw: edit }) => edit(tagging('x')).provide({})],
-])('a redraw that is dropped %s is refused at its line', (_where, drop) => {
-  const refusal = /redraw\(\) in line \d+ is not used/;
-  expect(() => changed((given) => drop(given) && given.redraw(tagging('y')))).toThrow(refusal);
-  expect(() => changed((given) => drop(given) && createMachine({ ...GIVEN.machine.config } as never))).toThrow(refusal);
+])('a redraw that is dropped %s gets a warning with its line', (_where, drop) => {
+  const { role, notes } = changed((given) => drop(given) && given.redraw(tagging('y')));
+  expect([role.machine.root.tags, notes]).toEqual([
+    ['y'],
+    [expect.stringMatching(/redraw\(\) in line \d+ is not returned, and its change has no effect/)],
+  ]);
 });
 
 test.each([
@@ -86,13 +88,23 @@ test.each([
   },
 );
 
-test('a redraw that is dropped beside kept alternatives is still refused', () => {
-  const forgetful = ({ redraw, role }: Given): unknown => {
-    const alternatives = [redraw(tagging('x')), redraw(tagging('y'))];
-    role === 'child' && redraw(tagging('z'));
-    return alternatives[0];
-  };
-  expect(() => changed(forgetful)).toThrow('would be lost');
+test.each([0, 1])('one function may build the alternatives, of which number %i is returned', (index) => {
+  const tags = ['x', 'y'];
+  const { role, notes } = changed(({ redraw }) => tags.map((tag) => redraw(tagging(tag)))[index]);
+  expect([role.machine.root.tags, notes]).toEqual([
+    [tags[index]],
+    [expect.stringContaining('its change has no effect')],
+  ]);
+});
+
+test('a further string gets a warning, and is refused if it names a tag or an event of a chart', () => {
+  const some = authoring.some as Untyped;
+  const chart = { states: { done: { tags: ['booked', 'paid'], on: { UNDO: 'done' } } } };
+  expect(remarksIn([chart, some('booked', 'a supplier has booked')])).toEqual({
+    warnings: [expect.stringContaining('takes 1 argument')],
+  });
+  expect(remarksIn([chart, some('booked', 'paid')]).refusal).toContain('a chart has "paid"');
+  expect(remarksIn([chart, tell('ASK', 'UNDO')]).refusal).toContain('a chart has "UNDO"');
 });
 
 test('two functions in one redraw both count', () => {
@@ -102,13 +114,13 @@ test('two functions in one redraw both count', () => {
   ]);
 });
 
-test('a redraw whose change would be lost is refused', () => {
+test('a redraw whose result is dropped gets a warning, and one that edits nothing is refused', () => {
   const forgetful = () =>
     changed(({ redraw, machine }) => {
       redraw(tagging('x'));
       return machine;
     });
-  expect(forgetful).toThrow('would be lost');
+  expect(forgetful().notes).toEqual([expect.stringContaining('its change has no effect')]);
   expect(() => changed(({ redraw }) => redraw((states) => ({ ...states, b: {} })))).toThrow('returns a new object');
 });
 

@@ -18,12 +18,24 @@ test('the command prints docs/generated/findings.md', () => {
 
 test('the published draft with all the repairs of that page has proofs of both theorems', async () => {
   const page = readFileSync(new URL('../../../docs/generated/findings.md', import.meta.url), 'utf8');
-  const [, draft = ''] = /^finality prove --draft (published\S+)$/m.exec(page) ?? [];
-  expect(draft).toContain('+commit_guard=log_checks_votes+');
-  expect((await proofOf(['T1', 'T2'], { draft })).properties).toMatchObject([
+  const [, draft = ''] = /^finality prove --allow usual --draft (published\S+)$/m.exec(page) ?? [];
+  expect(draft).toContain('+commit_writers=ehc_holder+');
+  expect(draft).not.toMatch(/commit_guard|ehc_check|late_prepare/);
+  expect((await proofOf(['T1', 'T2'], { draft, allow: 'usual' })).properties).toMatchObject([
     { property: 'T1', verdict: 'proved' },
     { property: 'T2', verdict: 'proved' },
   ]);
+});
+
+test('the weaker formula on EH_C fails for a coordinator that never checks the handle', () => {
+  const draft = `${packaged('examples/review/checked-handle.ts')}+M-38`;
+  const { out } = finality([
+    'verify',
+    '--draft',
+    draft,
+    ...'--children 1 --allow revocation --runs 0 --no-closure --verbose'.split(' '),
+  ]);
+  expect(out).toMatch(/^ +currentAtCheck +(violated|failed)/im);
 });
 
 const PAGE = readFileSync(packaged('docs/generated/findings.md'), 'utf8');
@@ -46,7 +58,7 @@ test.each(REPAIRS.map(([, command, states], index) => [command, states, index] a
   'finality %s passes the repaired property',
   (command, states, index) => {
     const { out } = finality([...argumentsOf(command), '--verbose']);
-    expect(out).toMatch(new RegExp(`^ +${SEARCHES[index]?.property} +passed`, 'm'));
+    expect(out).toMatch(new RegExp(`^ +${SEARCHES[index]?.weakerProperty ?? SEARCHES[index]?.property} +passed`, 'm'));
     expect(out).toMatch(new RegExp(`^States +${states}, `, 'm'));
   },
 );
