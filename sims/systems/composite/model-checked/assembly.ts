@@ -304,7 +304,7 @@ function spontaneousOf(draft: Draft, act: Act, bounds: CompositeBounds): readonl
     { name: 'child is told to undo through its handle', at: 'child', event: type('UNDO'), budget: 'attacks' },
     { name: 'the pending effect of child is changed', at: 'child', event: type('EFFECT.changed'), budget: 'attacks' },
     ...ROGUE.map((each) => ({ ...each, budget: 'rogue acts', only: isRogue })),
-    ...(draft.lies ?? []).map((lie) => ({ ...lie, head: 0, budget: 'rogue acts' })),
+    ...(draft.lies ?? []).map((lie) => ({ ...lie, head: 0 as const, budget: 'rogue acts' })),
     {
       name: 'child is told to compensate with a wrong handle',
       at: 'child',
