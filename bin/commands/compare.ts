@@ -93,6 +93,8 @@ interface Comparison {
   readonly theorems: readonly Theorem[];
   /** The ids of all properties that are compared. */
   readonly properties: readonly string[];
+  /** The claims have warmed this thread up, and new threads would take longer for that than for the remaining searches. */
+  readonly isSmall: boolean;
   readonly stages: (runner: JobRunner, options: ComparisonOptions) => Stages;
 }
 
@@ -113,6 +115,7 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
     const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
     const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
     return {
+      isSmall: children <= 2 && allowed === undefined,
       theorems: Object.values(COMPOSITE_THEOREMS),
       properties: [
         ...PROPERTIES.map(({ id }) => id),
@@ -126,6 +129,7 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
   refuseIdle(options, 'drafts of the gate or of sagas', (option) => option === 'children');
   const { drafts, settings, theorems } = families;
   return {
+    isSmall: false,
     theorems,
     properties: settings.flatMap(judgedIn).map(({ id }) => id),
     drafts: drafts.map((draft) => ({
@@ -140,7 +144,7 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
 async function compare(a: string, b: string, options: CompareOptions, given: Partial<CompareOptions>): Promise<number> {
   const children = integerFrom('--children', options.children ?? 2, 1, 5);
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
-  const workers = workersFrom(options);
+  const mostWorkers = workersFrom(options);
   refuseOverwriting(undefined, options);
   const systems = comparedSystems(nameWith(a, given.set), nameWith(b, given.set), given);
   if (systems !== undefined) {
@@ -148,7 +152,8 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
     return compareSystems(systems, given.maxStates === undefined ? undefined : mostStates, options);
   }
   refuseIdle(given, 'drafts', (option) => option === 'set');
-  const { drafts, plan, stages, theorems, properties } = comparisonOf(a, b, children, options);
+  const { drafts, plan, stages, theorems, properties, isSmall } = comparisonOf(a, b, children, options);
+  const workers = isSmall && options.workers === undefined ? 1 : mostWorkers;
   const acceptance =
     options.accept === undefined ? {} : { accepted: acceptedFrom(options.accept, properties, theorems) };
   const files = [

@@ -1,6 +1,6 @@
 /**
  * Garbage collection, with a log made of roles: once every child has acknowledged the commit, the coordinator deletes the record.
- * That departs from A1, since a coordinator that restarts finds the log empty. And one that lies can delete the record too early.
+ * Theorem 1 then needs an honest coordinator, since one that lies can delete the record too early.
  */
 import { defineDraft, messages, outputs } from 'composite-finality';
 import { assign, setup } from 'xstate';

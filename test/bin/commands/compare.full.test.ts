@@ -48,8 +48,15 @@ describe('finality compare', () => {
     ])
       expect(run('git', ...args).status).toBe(0);
     draft('reread');
-    const { status, stdout } = finality('compare', './mine.json@HEAD', './mine.json', '--most-states', '300');
-    expect(stdout).toMatch(/^reference\+decision_trust=relay and reference: 2 children/);
+    const { status, stdout } = finality(
+      'compare',
+      './mine.json@HEAD',
+      './mine.json',
+      '--most-states',
+      '300',
+      '--verbose',
+    );
+    expect(stdout).toMatch(/^reference\+decision_trust=relay and reference: 2 children/m);
     expect(stdout).toMatch(/I2 +violated in 5 steps \(not claimed\) +undecided +undecided/);
     expect(stdout).toMatch(/^Incomplete +\d+ of \d+ searches did not finish/m);
     expect(stdout).toMatch(/^Undecided +\d+ properties\. The search stopped at --max-states\.$/m);

@@ -135,9 +135,14 @@ for (const name of ['third-crash', 'three-votes'])
     expect(run('verify --draft', unbounded(name))).toMatchObject({ code: 0 });
   });
 
+fullTest('compare searches larger composites for a claim that has no proof', () => {
+  const { code, out } = run('compare --allow refusal reference', unbounded('three-votes'));
+  expect([code, out]).toEqual([1, expect.stringMatching(/^broken +No split .*\(4 children\)/m)]);
+});
+
 fullTest('compare says that a proof is lost where its searches see nothing', () => {
-  const { out } = run('compare reference', unbounded('three-votes'));
-  expect(out).toMatch(/Proofs +LOST: .*NoSplit/);
+  const { out } = run('compare --allow none reference', unbounded('timer-put-off'));
+  expect(out).toMatch(/^passed +Closure.*Proofs +LOST: T2/ms);
   expect(out).toContain('breaks nothing that was seen');
 });
 

@@ -40,7 +40,7 @@ test.each([
 });
 
 describe('compare --allow', () => {
-  const compare = (rest: string) => run(`compare ${rest} --workers 1 --max-states 50000`);
+  const compare = (rest: string) => run(`compare ${rest} --workers 1 --max-states 50000 --verbose`);
 
   test('finds what the named fault shows, and nothing without it', () => {
     expect(compare('reference reference+M-25 --allow log-outage').out).toMatch(/^T1 .*BROKEN$/m);

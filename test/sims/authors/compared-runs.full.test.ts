@@ -1,16 +1,27 @@
 /** What `finality compare` says of properties that need a clock or the end of a run. */
 import { expect, test } from 'vitest';
 import { parseDraft } from '../../../model/composite/draft.ts';
-import { compareRuns } from '../../../sims/authors/compared-runs.ts';
+import { ComparedRuns } from '../../../sims/authors/compared-runs.ts';
 import { inThisThread } from '../../../sims/workers/jobs.ts';
-import { actOf } from '../model-checker/acts.ts';
 
-async function compared(a: string, b: string) {
+async function compared(a: string, b: string, passedBySearch: readonly string[] = []) {
   const [first, second] = [parseDraft(a), parseDraft(b)];
   if (!first.ok || !second.ok) throw new Error(`no draft ${a} or ${b}`);
-  const runs = await compareRuns(inThisThread(), [first.value, second.value], actOf(2), () => false);
+  const options = {
+    children: 2,
+    mostStates: 0,
+    comparesProofs: false,
+    lanes: 1,
+    stop: () => false,
+    progress: () => {},
+  };
+  const held = { verdict: 'held', claimed: true, steps: null, upTo: null, runs: null } as const;
+  const properties = passedBySearch.map((property) => ({ property, verdicts: [held, held], change: 'same' }) as const);
+  const searched = { drafts: [a, b], children: 2, settings: [], properties, schedules: [] } as const;
+  const runs = await new ComparedRuns(inThisThread(), [first.value, second.value], options).addedTo(searched);
   if (runs === undefined) throw new Error('stopped');
-  return runs;
+  const isAsked = ({ property }: { property: string }) => ['CLOSE', 'TB', ...passedBySearch].includes(property);
+  return { properties: runs.properties.filter(isAsked), schedules: runs.schedules.filter(isAsked) };
 }
 
 test('one lock for all composites breaks TB in one of two drafts, and the other keeps it on the same schedule', async () => {
@@ -23,6 +34,14 @@ test('one lock for all composites breaks TB in one of two drafts, and the other 
   expect(more).toEqual([]);
   expect(only).toMatchObject({ property: 'TB', falls: 1 });
   expect(only?.parting?.common).toBeLessThan(only?.schedule.length ?? 0);
+});
+
+test('a violation in a seeded run counts although the searches have passed the property', async () => {
+  const { properties, schedules } = await compared('reference', 'reference+M-17', ['T1']);
+  expect([properties[0], schedules[0]]).toMatchObject([
+    { property: 'T1', change: 'broken' },
+    { property: 'T1', falls: 1 },
+  ]);
 });
 
 test('what falls in both drafts is no difference, however long its schedules are', async () => {
