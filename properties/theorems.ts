@@ -11,9 +11,6 @@ export interface Theorem {
   readonly coordinator?: 'dishonest';
 }
 
-/** How `finality compare --accept` names the loss of Theorem 1 under a dishonest coordinator. */
-export const DISHONEST_COORDINATOR = 'dishonest-coordinator';
-
 export const COMPOSITE_THEOREMS = {
   atomicity: { name: 'Theorem 1', statement: 'no child posts while another has lost its reservation', property: 'T1' },
   atomicityDespiteLies: {

@@ -68,6 +68,7 @@ export const ARROWS_IN_SIMS: Readonly<Record<string, readonly string[]>> = {
   'trace-checker': [],
   recovery: ['trace-checker'],
   authors: [
+    'prover',
     'system.ts',
     'run',
     'model-checker',

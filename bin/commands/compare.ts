@@ -6,7 +6,7 @@ import type { Draft } from '../../model/composite/draft.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
 import { COMPOSITE_THEOREMS, type Theorem } from '../../properties/theorems.ts';
 import { withOptions } from '../../reports/index.ts';
-import { claimLine, claimRunLines, departuresText } from '../../reports/text/claims.ts';
+import { claimLine, claimRunLines, DISHONEST_COORDINATOR, departuresText } from '../../reports/text/claims.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { acceptedFrom } from '../../runs/inputs/accepted.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
@@ -168,7 +168,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
     const how: ComparisonOptions = {
       children,
       mostStates,
-      ...acceptance,
+      trustsCoordinator: acceptance.accepted?.includes(DISHONEST_COORDINATOR) === true,
       comparesProofs: mostStates >= MAX_STATES,
       lanes: workers,
       stop,

@@ -1,13 +1,18 @@
 /** The report on a changed draft, in the three parts in which it is printed: the claims, one run, and the other rules. */
-import { claimOf } from '../../properties/claims.ts';
-import type { PropertyId } from '../../properties/property.ts';
 import type { ClaimAnswer, ComparedProperty, ComparisonResult } from '../../properties/results/result.ts';
-import { DISHONEST_COORDINATOR, type Theorem } from '../../properties/theorems.ts';
 import { counted, oneLine } from '../characters.ts';
 import { hasOnlyClaims, isLostToLies } from '../draft-checks.ts';
 import type { Paint } from '../paint.ts';
 import { comparisonText, isWorse, lastLines, limitLines, scheduleLines } from './comparison.ts';
 import { wrapped } from './layout.ts';
+
+/** How `finality compare --accept` names the loss of Theorem 1 under a dishonest coordinator. */
+export const DISHONEST_COORDINATOR = 'dishonest-coordinator';
+
+interface Theorem {
+  readonly name: string;
+  readonly property: string;
+}
 
 const VERDICT_WIDTH = 'undecided'.length;
 
@@ -85,11 +90,10 @@ function departureLines(
 /** How to accept what sets the exit code. */
 function adviceLines(
   departures: readonly ComparedProperty[],
-  { properties, claims = [], accepted = [] }: ComparisonResult,
+  { properties, children, claims = [], accepted = [] }: ComparisonResult,
 ): readonly string[] {
   const counts = (each: ComparedProperty): boolean => isWorse(each) && each.verdicts[1].claimed;
   const brokenClaims = properties.filter((each) => counts(each) && !departures.includes(each));
-  const givenUp = [...new Set(brokenClaims.flatMap(({ property }) => claimOf(property as PropertyId) ?? []))];
   const meant = [
     ...(claims.some((claim) => claim.required && isLostToLies(claim)) ? [DISHONEST_COORDINATOR] : []),
     ...departures.filter(counts).map(({ property }) => property),
@@ -98,13 +102,11 @@ function adviceLines(
     return meant.length === 0
       ? []
       : wrapped(`If you mean this, run the command with --accept ${[...accepted, ...meant].join(',')}`);
-  const sentences = [
+  const isOfComposites = children > 0;
+  return [
     'A claim is broken, and --accept takes only departures from the other rules.',
-    ...(givenUp.length === 0
-      ? []
-      : [
-          `If you mean to give it up, write a list of \`claims\` into the draft that leaves out ${givenUp.join(', ')}.`,
-        ]),
+    ...(isOfComposites
+      ? ['To give a claim up, list those that the draft keeps under `claims` (finality list claims).']
+      : []),
   ];
-  return wrapped(sentences.join(' '));
 }

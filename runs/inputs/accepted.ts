@@ -1,6 +1,7 @@
 /** `finality compare --accept`: the departures that an author means. */
 import { nearestText } from '../../model/nearest-name.ts';
-import { DISHONEST_COORDINATOR, type Theorem } from '../../properties/theorems.ts';
+import type { Theorem } from '../../properties/theorems.ts';
+import { DISHONEST_COORDINATOR } from '../../reports/text/claims.ts';
 import { usageError } from '../input-error.ts';
 
 /** `properties`: the ids of all that are compared. */

@@ -36,8 +36,8 @@ export interface ComparisonOptions extends Lanes {
   readonly mostStates: number;
   /** Whether the proofs of all properties are compared in the end. */
   readonly comparesProofs: boolean;
-  /** The departures that the author means. */
-  readonly accepted?: readonly string[];
+  /** The author accepts that Theorem 1 needs an honest coordinator. */
+  readonly trustsCoordinator?: boolean;
   /** Is told the current work. */
   readonly show?: (text: string) => void;
   /** Is told each answer on a claim as soon as it is known, and then all of them. */

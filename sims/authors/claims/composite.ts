@@ -4,7 +4,7 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
 import type { ClaimAnswer } from '../../../properties/results/result.ts';
-import { COMPOSITE_THEOREMS, DISHONEST_COORDINATOR } from '../../../properties/theorems.ts';
+import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
 import type { Provable } from '../../prover/proving.ts';
 import { CALM, type CompositeBounds } from '../../systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../systems/composite/model-checked/scene.ts';
@@ -163,7 +163,7 @@ function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: Comparison
 }
 
 function dishonestPlan(honest: Pair<Draft>, options: ComparisonOptions): ClaimPlan {
-  const { children, allowed, mostStates, accepted = [] } = options;
+  const { children, allowed, mostStates, trustsCoordinator } = options;
   const theorems = [atomicityDespiteLies];
   if (allowed?.rogueActs === 0) {
     const why = (): string => '--allow does not name the fault "rogue"';
@@ -187,7 +187,7 @@ function dishonestPlan(honest: Pair<Draft>, options: ComparisonOptions): ClaimPl
       );
   const excuse = (id: PropertyId): string | undefined => {
     if (honest[1].switches.profile === 'mitigation_nocdl') return 'it is claimed only if a log decides';
-    return accepted.includes(DISHONEST_COORDINATOR) ? 'you accept that' : unclaimed(honest[1], id);
+    return trustsCoordinator ? 'you accept that' : unclaimed(honest[1], id);
   };
   return {
     theorems,
