@@ -98,7 +98,9 @@ describe('examples in a help text', () => {
 describe('a tutorial', () => {
   it.each(TUTORIALS)('%s shows a failure, its repair, FIXED and the gate, in that order', (page) => {
     const shown = blocksOf(page).map(({ info, text }) => `${info}\n${text}`);
-    expect(shown.join('\n')).toMatch(/^FAIL .*^diff .*FIXED.*^(npx )?finality gate /ms);
+    /** An author's repair is proved, and not replayed. */
+    const [failure, success] = page.endsWith('spec-author.md') ? ['broken', '^proved'] : ['FAIL', 'FIXED'];
+    expect(shown.join('\n')).toMatch(new RegExp(`^${failure} .*^diff .*${success}.*^(npx )?finality gate `, 'ms'));
   });
 
   it.each(TUTORIALS.filter((page) => page !== VENDOR))('%s has no command that is left out here', (page) => {

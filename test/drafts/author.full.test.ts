@@ -77,7 +77,7 @@ test('a broken theorem is printed when it is found, and an interruption keeps it
   child.stdout.once('data', () => child.kill('SIGINT'));
   const [code] = await once(child, 'close');
   expect([code, out]).toEqual([130, expect.stringMatching(/^broken +Theorem 1 .*Closure.*violates T1.*interrupted/s)]);
-  expect(finality(words('report latest --format junit')).out).toMatch(/name="T1 falls[^>]*>\s*<failure/);
+  expect(finality(words('report latest --format junit')).out).toMatch(/name="all of it ran">\s*<error/);
 });
 
 describe('a safe change', () => {
