@@ -8,7 +8,7 @@ export type Run = { readonly record: RunRecord | null };
 export function gate({ record: before }: Run, { record }: Run): string {
   if (before === null || record === null) throw new Error('a shard has no record');
   const policy = policySchema.parse(JSON.parse(JSON.stringify(policyOf([before]))));
-  const given = { path: 'now', record, ...since('now', record) };
+  const given = { path: 'now', record, ...since('now', record), repository: { changed: [], namesTrackedFile: true } };
   const { answer, reasons } = decided(policy, EMPTY_BASELINE, [given], '2027-01-01');
   return `${answer}: ${reasons.map(({ why }) => why).join('; ')}`;
 }
