@@ -22,7 +22,13 @@ const recordOf = ({ record }: Run): RunRecord => record ?? expect.unreachable('a
 /** The answer and its reasons. `edit` changes the policy as it is stored. */
 function gate(before: Run, now: Run, edit: (key: string, value: unknown) => unknown = (_, value) => value) {
   const policy = policySchema.parse(JSON.parse(JSON.stringify(policyOf([recordOf(before)]), edit)));
-  const given = { path: 'now', record: recordOf(now), changed: [], absent: [] };
+  const given = {
+    path: 'now',
+    record: recordOf(now),
+    changed: [],
+    absent: [],
+    repository: { changed: [], namesTrackedFile: true },
+  };
   const { answer, reasons } = decided(policy, EMPTY_BASELINE, [given], '2027-01-01');
   return `${answer}: ${reasons.map(({ why }) => why).join('; ')}`;
 }
