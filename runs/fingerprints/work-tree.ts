@@ -59,8 +59,7 @@ function digestUnlessPlain(root: string, path: string): string | undefined {
 /** The files that differ between two states, from the root of the repository. */
 export function changesBetween(root: string, then: Code, now: Code): readonly string[] {
   if (then.tree === now.tree && digestOfJson(then.changes) === digestOfJson(now.changes)) return [];
-  const paths = fewSuspects(root, then, now);
-  const [before, after] = [filesOf(root, then, paths), filesOf(root, now, paths)];
+  const [before, after] = [filesOf(root, then), filesOf(root, now)];
   if (before === undefined || after === undefined)
     return [`the commit (it was ${then.commit?.slice(0, 12)}, which this clone does not have)`];
   const hasChanged = (path: string): boolean => {
@@ -72,25 +71,8 @@ export function changesBetween(root: string, then: Code, now: Code): readonly st
   return [...new Set([...before.keys(), ...after.keys()])].filter(hasChanged).sort();
 }
 
-const MAX_ARGUMENTS = 500;
-
-/** The paths that may differ, which spares listing two whole trees. Empty if they are many, or not known. */
-function fewSuspects(root: string, then: Code, now: Code): readonly string[] {
-  if (then.tree === null || now.tree === null) return [];
-  const committed = git(root, ['diff-tree', '-rz', '--name-only', '--ignore-submodules=none', then.tree, now.tree]);
-  if (committed === undefined) return [];
-  const uncommitted = [...then.changes, ...now.changes].map(({ path }) => path);
-  const paths = [...committed.split('\0').slice(0, -1), ...uncommitted];
-  return paths.length > MAX_ARGUMENTS ? [] : paths;
-}
-
-/** Without `paths`: all of them. */
-function filesOf(
-  root: string,
-  { tree, changes }: Code,
-  paths: readonly string[],
-): ReadonlyMap<string, string> | undefined {
-  const listing = tree === null ? '' : git(root, ['--literal-pathspecs', 'ls-tree', '-rz', tree, '--', ...paths]);
+function filesOf(root: string, { tree, changes }: Code): ReadonlyMap<string, string> | undefined {
+  const listing = tree === null ? '' : git(root, ['ls-tree', '-rz', tree]);
   if (listing === undefined) return undefined;
   const files = new Map<string, string>();
   for (const [, id = '', path = ''] of listing.matchAll(/\d+ \w+ (\w+)\t([^\0]+)/g)) files.set(path, id);
