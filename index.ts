@@ -1,5 +1,6 @@
 /** The public interface of the package: what the commands do (docs/reference/library.md), and the parts of the model and the simulator. */
 
+export type { BooksSetting, Ledger, LedgerBalance, StartedDatabase } from './harness/hooks-options.ts';
 export {
   type CreateTarget as CreateSink,
   Refusal,

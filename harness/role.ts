@@ -6,6 +6,7 @@ import type { DocumentKind } from '../model/files/document.ts';
 import type { Parsed } from '../model/input.ts';
 import type { ConformanceResult } from '../properties/results/result.ts';
 import type { CaseRow } from './case-row.ts';
+import type { HooksOptions } from './hooks-options.ts';
 import type { MutantRow } from './mutant.ts';
 import type { HttpCommands } from './process/targets/http.ts';
 import type { CreateTarget } from './process/targets/in-process.ts';
@@ -43,10 +44,12 @@ export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt ex
   readonly file?: { of(name: string): TargetFile | undefined; jsonSchema?(): object };
   /** Of a role that speaks no JSON-RPC: the target for a value that the library is given. */
   given?(name: string, value: object): Parsed<Target>;
+  /** Of a role that obeys these options: the target that has them. */
+  withExtras?(target: Target, extras: TargetExtras): Parsed<Target>;
   /** Whether a module runs this case in a process of its own, so that a kill takes its variables. */
   isolates?(each: Case): boolean;
   /** The few targets that a case is for, such as "sinks that cannot reserve". A test runner has one test for all such cases. */
-  onlyFor?(each: Case): string | undefined;
+  onlyFor?(each: Case, extras: TargetExtras): string | undefined;
   /** What a module exports may have an interface of the role's own. */
   adapted?(create: CreateTarget): CreateTarget;
   /** Of the options that not every role has, those that this one obeys. Any other is refused. */
@@ -94,6 +97,8 @@ export function defineRole<Case extends CaseRow, T extends Trial, Learnt extends
 }
 
 export type { CaseRow };
+
+export type TargetExtras = HooksOptions & { readonly yesSandbox?: boolean; readonly powerLoss?: boolean };
 
 export interface TargetFile {
   readonly path: string;

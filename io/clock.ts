@@ -105,7 +105,8 @@ export const breathe = (): Promise<void> => new Promise((resolve) => setImmediat
 /** To accept a connection, to read from it, and to hear of its end. */
 const READING_TURNS = 3;
 
-async function catchUp(): Promise<void> {
+/** Resolves once what has arrived so far has been read. */
+export async function catchUp(): Promise<void> {
   for (let turn = 0; turn < READING_TURNS; turn++) await breathe();
 }
 

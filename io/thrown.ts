@@ -10,6 +10,7 @@ export interface Thrown {
 }
 
 const MAX_FRAMES = 6;
+const MAX_CAUSES = 3;
 const MAX_MESSAGE = 500;
 const FRAME = /^\s+at (?:.*? \(|async )?(file:\/\/)?(.+?)(:\d+:\d+)\)?$/;
 const OUR_FOLDERS = (IS_SOURCE ? ['io/', 'kit/', 'harness/', 'conformance/', 'runs/'] : ['dist/']).map(packaged);
@@ -21,11 +22,18 @@ function ownFrame(line: string): readonly string[] {
   return isAbsolute(path) && !isOurs && !path.includes('/node_modules/') ? [`${relative('', path)}${position}`] : [];
 }
 
-export function thrownOf(error: unknown): Thrown {
-  const { message, code, stack = '' } = Object(error);
+/** An ORM puts the reason of the database into `cause`. */
+function messageOf(error: unknown, causesLeft = MAX_CAUSES): string {
+  const { message, code, cause } = Object(error);
   /** A connection that fails at several addresses has only a code. */
-  const said = String(message || code || error).slice(0, MAX_MESSAGE);
-  return { message: said, stack: String(stack).split('\n').flatMap(ownFrame).slice(0, MAX_FRAMES) };
+  const own = String(message || code || error).slice(0, MAX_MESSAGE);
+  const because = cause === undefined || cause === null || causesLeft === 0 ? '' : messageOf(cause, causesLeft - 1);
+  return own.includes(because) ? own : `${own}, caused by: ${because}`;
+}
+
+export function thrownOf(error: unknown): Thrown {
+  const { stack = '' } = Object(error);
+  return { message: messageOf(error), stack: String(stack).split('\n').flatMap(ownFrame).slice(0, MAX_FRAMES) };
 }
 
 /** Continues "post threw". */

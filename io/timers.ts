@@ -4,7 +4,7 @@
  */
 import * as timers from 'node:timers';
 
-export const { setTimeout, clearTimeout, setImmediate, setInterval, clearInterval } = timers;
+export const { setTimeout, clearTimeout, setImmediate, clearImmediate, setInterval, clearInterval } = timers;
 
 /** The fakes of vitest, jest and sinon have their clock as a field. */
 export const areTimersFake = (): boolean => 'clock' in globalThis.setTimeout;

@@ -22,6 +22,6 @@ export function regressionTest(
   selection: object,
 ): string | undefined {
   if (inCode === undefined) return undefined;
-  const options = fieldsOf({ ...inCode.options, ...selection });
+  const options = [...(inCode.variables ?? []), fieldsOf({ ...inCode.options, ...selection })].join(', ');
   return `describeConformance(${literal(role)}, ${inCode.variable ?? literal(target)}, { describe, it, ${options} });`;
 }

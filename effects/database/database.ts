@@ -2,9 +2,7 @@
  * The database of one deployment: a copy of its own of the template, and of each *further database* that the setup has created.
  * A connection that names one of those gets it. Any other name leads to the *first* database.
  */
-import { once } from 'node:events';
 import type { Socket } from 'node:net';
-import { connect as connectSecurely } from 'node:tls';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { asText, filledText, type Values } from '../../io/values.ts';
 import type { InstalledService } from '../file/spec.ts';
@@ -14,6 +12,7 @@ import { Copy } from './copy.ts';
 import type { Guard, Link, Statement } from './engine.ts';
 import type { Host, Named } from './host.ts';
 import { StatementNames } from './naming.ts';
+import { secured } from './relay.ts';
 import type { DatabaseServer } from './server.ts';
 import type { Tables } from './statements.ts';
 import { Store } from './store.ts';
@@ -185,7 +184,7 @@ export class Database extends Store {
     await this.noticeNewDatabases();
     engine.pass({
       near,
-      far: await this.secured(near, plain),
+      far: await secured(engine, await this.server.account(), near, plain),
       guard: this.guard(),
       user: this.server.userForEveryLogin,
       enter: (asked) => {
@@ -225,14 +224,6 @@ export class Database extends Store {
     const xid = xidIn(text);
     if (xid !== undefined && this.copies.some((copy) => copy !== own && copy.xids.has(xid)))
       this.host?.refuse(new CouldNotRun('adapter', SHARED_XID));
-  }
-
-  private async secured(near: Socket, socket: Socket): Promise<Socket> {
-    const { tls } = await this.server.account();
-    if (tls === undefined) return socket;
-    await this.server.engine.askForTls(near, socket);
-    const far = connectSecurely({ ...tls, socket }).on('error', () => {});
-    return once(far, 'secureConnect').then(() => far);
   }
 
   private async named(

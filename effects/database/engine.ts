@@ -15,6 +15,8 @@ export interface Account {
 export interface Link {
   rows(sql: string): Promise<readonly Readonly<Record<string, unknown>>[]>;
   close(): Promise<void>;
+  /** It no longer keeps this process alive. */
+  unref(): void;
 }
 
 /** One statement of the program. It has not reached the server yet, and the connection waits until it is dealt with. */
@@ -54,6 +56,8 @@ export interface Passage {
   readonly user?: string | undefined;
   /** Told of the database that the program asks for. Returns the one that it gets. */
   enter(asked: string): string;
+  /** Told once the login has succeeded, of the server's id of the connection. */
+  loggedInAs?(id: number): void;
   deal(statement: Statement): Promise<unknown>;
 }
 
@@ -125,6 +129,12 @@ export interface Engine {
   rollbackOf(xid: string): string;
   /** Whether a statement in this database waits for a lock. */
   isBlocked(admin: Link, name: string): Promise<boolean>;
+  /** The query for those of these connections that may be waiting for a lock. It needs no right beyond their own login. */
+  waitingAmong(ids: readonly number[]): string;
+  /** How often in a row that query must find a connection before it counts as blocked. */
+  readonly looksUntilBlocked: number;
+  /** Waits for the harness's advisory lock on the link's database, which the link then has until it is closed. */
+  awaitTurn(link: Link): Promise<void>;
   /** A text as it stands between single quotes. */
   escaped(text: string): string;
   pass(passage: Passage): void;

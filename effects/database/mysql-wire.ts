@@ -95,19 +95,28 @@ function changeFor(enter: Passage['enter'], change: Buffer): Buffer {
 const textAt = (bytes: Buffer, at: number): string => bytes.toString('utf8', at, bytes.indexOf(0, at));
 const renumbered = (message: Buffer, by: number): Buffer => packet((message[3] ?? 0) + by, message.subarray(4));
 
+/** The server's id of each connection whose login is not through yet, by the socket of the program. */
+const greetedAs = new WeakMap<Socket, number>();
+
+function greet(near: Socket, greeting: Buffer): Buffer {
+  const idAt = greeting.indexOf(0, 5) + 1;
+  if (greeting[4] !== ERROR && greeting.length >= idAt + 4) greetedAs.set(near, greeting.readUInt32LE(idAt));
+  return withoutHiding(greeting);
+}
+
 /** The request for TLS is the head of the program's login, so the program is greeted here. */
 export async function askForTls(near: Socket, far: Socket): Promise<void> {
   const next = async (socket: Socket) => {
     const head = await nextBytes(socket, 4);
     return Buffer.concat([head, await nextBytes(socket, head.readUIntLE(0, 3))]);
   };
-  near.write(withoutHiding(await next(far)));
+  near.write(greet(near, await next(far)));
   const login = await next(near);
   near.unshift(login);
   far.write(packet(1, loginFor(() => '', login, true).subarray(4, 36)));
 }
 
-export function passMysql({ near, far, enter, user, guard, deal }: Passage): void {
+export function passMysql({ near, far, enter, user, guard, deal, loggedInAs }: Passage): void {
   const prepared = new Map<number, string>();
   const isTls = 'encrypted' in far;
   let [isGreeted, isLoggedIn, isMuted, status] = [isTls, false, false, AUTOCOMMIT];
@@ -138,13 +147,15 @@ export function passMysql({ near, far, enter, user, guard, deal }: Passage): voi
   far.on('close', () => awaited?.(undefined));
 
   onMessages(far, sizeOf, (message) => {
+    const id = greetedAs.get(near);
+    if (id !== undefined && message[4] === OK && greetedAs.delete(near)) loggedInAs?.(id);
     if (isShifted) {
       isShifted = message[4] !== OK;
       return relay.toProgram(renumbered(message, -1));
     }
     if (message[4] === ERROR && message[7] === 0x23 && hasAsked)
       guard?.failed(String(message.readUInt16LE(5)), message.toString('utf8', 13));
-    if (!isMuted) relay.toProgram(isGreeted ? message : withoutHiding(message));
+    if (!isMuted) relay.toProgram(isGreeted ? message : greet(near, message));
     isGreeted = true;
     awaited?.(message);
   });

@@ -92,6 +92,7 @@ export const MYSQL: Engine = {
         return Array.isArray(rows) ? (rows as Record<string, unknown>[]) : [];
       },
       close: async () => connection.destroy(),
+      unref: () => Object(connection).connection.stream.unref(),
     };
   },
   socketAt: (path) => path,
@@ -168,6 +169,13 @@ export const MYSQL: Engine = {
     if ((await admin.rows(waiting)).length > 0) return true;
     const [{ Status = '' } = {}] = await admin.rows('show engine innodb status');
     return new RegExp(`TRX HAS BEEN WAITING.*\\n.*\`${name}\``).test(String(Status));
+  },
+  /** Without the right PROCESS, a wait for a row looks like work. So it is told by its length, counted in responses of the server. */
+  waitingAmong: (ids) => `select id from information_schema.processlist where id in (${ids}) and command <> 'Sleep'`,
+  looksUntilBlocked: 10,
+  async awaitTurn(link) {
+    const lock = "select get_lock(concat('composite-finality ', crc32(coalesce(database(), ''))), 60) as got";
+    for (let got = 0; got !== 1; ) got = Number((await link.rows(lock))[0]?.got);
   },
   escaped: (text) => text.replaceAll('\\', '\\\\').replaceAll("'", "''"),
   pass: passMysql,

@@ -176,6 +176,7 @@ export function passPostgres(passage: Passage): void {
     if (type === 'E') guard?.failed(fieldIn(message, 'C'), fieldIn(message, 'M'));
     if (awaited?.heard.test(type) !== false) relay.toProgram(type === 'R' ? withoutBinding(message) : message);
     if (type === 'K') key = message.toString('hex', 5);
+    if (type === 'K') passage.loggedInAs?.(message.readInt32BE(5));
     if (type === 'G') isCopying = true;
     if (type === 'E') isSkipping = true;
     if (type === 'Z') [block, isSkipping] = [message[5] === 0x49 ? 'none' : 'explicit', false];

@@ -1,5 +1,6 @@
 /** PostgreSQL, from version 13. */
 import { readdirSync, writeFileSync } from 'node:fs';
+import { Socket } from 'node:net';
 import { dirname, extname, join } from 'node:path';
 import { attempt } from '../../io/launch/tree.ts';
 import { jsonIn } from '../../io/values.ts';
@@ -97,7 +98,11 @@ export const POSTGRES: Engine = {
     for (const type of [pg.types.builtins.JSON, pg.types.builtins.JSONB]) client.setTypeParser(type, jsonIn);
     await client.on('error', () => {}).connect();
     /** Several statements in one text give several results. */
-    return { rows: async (sql) => [await client.query(sql)].flat().at(-1)?.rows ?? [], close: () => client.end() };
+    return {
+      rows: async (sql) => [await client.query(sql)].flat().at(-1)?.rows ?? [],
+      close: () => client.end(),
+      unref: () => client.connection.stream instanceof Socket && client.connection.stream.unref(),
+    };
   },
   socketAt: (folder, port) => join(folder, `.s.PGSQL.${port}`),
   askForTls,
@@ -157,6 +162,12 @@ export const POSTGRES: Engine = {
   async isBlocked(admin, name) {
     const waiting = `select 1 from pg_stat_activity where datname = '${name}' and wait_event_type = 'Lock'`;
     return (await admin.rows(waiting)).length > 0;
+  },
+  waitingAmong: (ids) => `select pid from unnest(array[${ids}]) pid where cardinality(pg_blocking_pids(pid)) > 0`,
+  looksUntilBlocked: 1,
+  async awaitTurn(link) {
+    await link.rows('set statement_timeout = 0; set lock_timeout = 0');
+    await link.rows("select pg_advisory_lock(hashtextextended('composite-finality', 0))");
   },
   escaped: (text) => text.replaceAll("'", "''"),
   pass: passPostgres,

@@ -1,5 +1,8 @@
 /** The two sockets of a connection that is passed through: `near` leads to the program, and `far` to the server. */
+import { once } from 'node:events';
 import type { Socket } from 'node:net';
+import { connect as connectSecurely } from 'node:tls';
+import type { Account, Engine } from './engine.ts';
 
 /** So many bytes of the program may wait for their turn. */
 const MAX_BACKLOG = 2 ** 20;
@@ -107,4 +110,12 @@ export function nextBytes(socket: Socket, count: number): Promise<Buffer> {
     if (socket.destroyed) closed();
     else read();
   });
+}
+
+/** The socket to the server, with TLS if the account asks for it. */
+export async function secured(engine: Engine, { tls }: Account, near: Socket, socket: Socket): Promise<Socket> {
+  if (tls === undefined) return socket;
+  await engine.askForTls(near, socket);
+  const far = connectSecurely({ ...tls, socket }).on('error', () => {});
+  return once(far, 'secureConnect').then(() => far);
 }

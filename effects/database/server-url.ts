@@ -22,9 +22,10 @@ const MODES: readonly (readonly [RegExp, readonly boolean[]])[] = [
   [/^(required?|no-verify|verify[-_](ca|full|identity)|true|1)$/, [true]],
 ];
 
-export function serverIn(variable: string, engine: Engine): ServerUrl {
+/** `variable` is what an error calls the URL, which may have a password. */
+export function serverAt(written: string, variable: string, engine: Engine): ServerUrl {
   /** libpq allows a user without a host. */
-  const text = (process.env[variable] ?? '').replace(/^([^/]*\/\/[^/?]*@)(?=[/?:]|$)/, '$1localhost');
+  const text = written.replace(/^([^/]*\/\/[^/?]*@)(?=[/?:]|$)/, '$1localhost');
   if (!URL.canParse(text)) throw new CouldNotRun('adapter', `${variable} has no URL of a database server`);
   const url = new URL(text);
   const parameters = new Map(new URLSearchParams(url.search.replaceAll('+', '%2B')));

@@ -8,10 +8,10 @@ import type { Account, Engine, Link, Premises } from './engine.ts';
 import { MYSQL } from './mysql.ts';
 import { POSTGRES } from './postgres.ts';
 import { lastWords, premisesIn, START_MS } from './premises.ts';
-import { serverIn } from './server-url.ts';
+import { serverAt } from './server-url.ts';
 import { prefixOf, Tenancy } from './tenancy.ts';
 
-const ENGINES: Readonly<Record<DatabaseKind, Engine>> = { postgres: POSTGRES, mysql: MYSQL };
+export const ENGINES: Readonly<Record<DatabaseKind, Engine>> = { postgres: POSTGRES, mysql: MYSQL };
 
 const STOP_MS = 2_000;
 
@@ -111,6 +111,21 @@ export class DatabaseServer {
     return this.copyOf(await this.template(seed));
   }
 
+  /** Returns its name. */
+  emptyDatabase(): Promise<string> {
+    return this.make((admin, name) => admin.rows(this.engine.creation(name, this.tenancy?.login?.user)));
+  }
+
+  /** Starts a server that nobody closes. It does not keep this process alive, and stops when that exits. */
+  async endWithProcess(): Promise<void> {
+    await this.account();
+    (await this.opened)?.admin.unref();
+    for (const each of this.processes.filter(({ exit }) => exit === undefined)) {
+      each.detach();
+      process.once('exit', () => each.exit ?? each.signal(this.engine.stopSignal));
+    }
+  }
+
   /** The databases that the setup has created so far. On the user's server it may create none. */
   async furtherDatabases(): Promise<readonly string[]> {
     if (this.tenancy !== undefined) return [];
@@ -153,10 +168,10 @@ export class DatabaseServer {
 
   private async template(seed: Seed): Promise<string> {
     await this.account();
-    const { engine, tenancy, templates, lacksRights } = this;
+    const { tenancy, templates, lacksRights } = this;
     const seeded = async () => {
       if (tenancy === undefined) this.builtIn = await this.databases();
-      const name = await this.make((admin, each) => admin.rows(engine.creation(each, tenancy?.login?.user)));
+      const name = await this.emptyDatabase();
       await seed(name).catch((error: unknown) => Promise.reject(failure('the setup of the database was ended', error)));
       /** As warnings of the runs, these also reach the report that is merged from shards. */
       for (const change of await this.takeChanges()) tenancy?.warnings.add(change);
@@ -204,7 +219,7 @@ export class DatabaseServer {
     const { engine, written, tenancy } = this;
     if (written.server !== undefined) {
       const variable = written.server.slice('env:'.length);
-      const { accounts, database, unused } = serverIn(variable, engine);
+      const { accounts, database, unused } = serverAt(process.env[variable] ?? '', variable, engine);
       if (unused.length > 0)
         tenancy?.warnings.add(`these parameters of ${variable} had no effect: ${unused.join(', ')}`);
       for (const account of accounts) {

@@ -104,6 +104,24 @@ const term = z.strictObject({
 
 const sum = z.array(term).min(1).optional().describe('Terms whose sum must end as it began, in place of a query.');
 
+const ledgerQuery = z.strictObject({
+  run: command.optional().describe('A command. What it prints is its result.'),
+  sql: sql.describe('A statement for the database, in place of `run`. Its first row is its result.'),
+});
+
+const ledger = z.strictObject({
+  open: ledgerQuery.describe(
+    'Makes the account `{account}` with `{funds}` in `{currency}`. If its result has a field `id`, that names the account from then on.',
+  ),
+  balance: ledgerQuery.describe(
+    'Reads `free` of `{account}`, and `held` and `paid` if it can. A command prints them as JSON.',
+  ),
+  act: z
+    .record(z.string(), z.unknown())
+    .optional()
+    .describe('The act that takes `{amount}` from `{account}`. The default has `amount`, `currency` and `account`.'),
+});
+
 export const systemFileSchema = effectsFileSchema
   .omit({ run: true, serve: true, mcp: true, worker: true, workers: true, database: true, redis: true, client: true })
   .extend({
@@ -128,6 +146,7 @@ export const systemFileSchema = effectsFileSchema
       .record(name, invariant.extend({ at, sum }))
       .optional()
       .describe('Invariants, by their names. Each is a `sum`, or a query for what must not exist.'),
+    ledger: ledger.optional().describe('Only for hooks: how the test opens an account, and reads its balance.'),
   });
 
 export type SystemFile = z.infer<typeof systemFileSchema>;

@@ -51,7 +51,13 @@ export function readSpec(value: unknown, lineOf?: LineOf, { isOfHooks = false } 
     if (isSo) problems.push({ pointer: pointerOf(path), reason, remedy });
   };
   if (spec.written.version === 3) checkSystem(spec, spec.written, problem);
-  checkSubject(spec, problem);
+  problem(
+    spec.ledger !== undefined && !isOfHooks,
+    ['ledger'],
+    'Only hooks have a "ledger".',
+    'Run `finality test sink hooks:FILE`, or write a "sum" under "always".',
+  );
+  checkSubject(spec, problem, isOfHooks);
   checkFlows(spec, problem, isOfHooks);
   checkPayloads(spec, problem);
   for (const service of spec.services) checkService(service, spec, problem);
@@ -114,7 +120,7 @@ function problemsWithNearest(issue: z.core.$ZodIssue, file: unknown, schema: z.Z
   }));
 }
 
-function checkSubject(spec: Spec, problem: Problem): void {
+function checkSubject(spec: Spec, problem: Problem, isOfHooks: boolean): void {
   const { written, ownServices } = spec;
   const hasFront = (ownServices[0].run ?? spec.server?.url) !== undefined;
   const kinds = SUBJECT_KINDS.filter((kind) =>
@@ -130,7 +136,7 @@ function checkSubject(spec: Spec, problem: Problem): void {
       : `Keep one of ${known.slice(0, -1).join(', ')} and ${known.at(-1)}.`,
   );
   /** A system without a check is run once, to show its edges. */
-  const lacksAction = spec.isSystem && !hasCheck(spec) && spec.actions.length === 0;
+  const lacksAction = spec.isSystem && !isOfHooks && !hasCheck(spec) && spec.actions.length === 0;
   const example = 'Add the request that begins a transaction, as in: actions: { buy: { call: "POST /orders" } }';
   problem(lacksAction, ['actions'], 'The file has no action.', example);
   const lacksEffect = !spec.isSystem && !hasCheck(spec);

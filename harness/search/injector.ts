@@ -30,6 +30,11 @@ export class Injector<Known extends string = FaultName> {
     return due;
   }
 
+  /** The steps of the schedule at such calls. With it, a role can obey faults that it does not offer to the search. */
+  stepsAt(calls: RegExp): FaultSchedule<Known> {
+    return this.schedule.filter(({ at }) => calls.test(at));
+  }
+
   protected planned(id: string, _call: string, _faults: readonly Known[]): Known | undefined {
     return this.schedule.find(({ at }) => at === id)?.fault;
   }

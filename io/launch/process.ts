@@ -149,8 +149,8 @@ export class Process {
     return this.kill();
   }
 
-  /** A script reads no input, and does not keep the harness from ending. */
-  private detach(): void {
+  /** From now on it reads no input, and does not keep the harness from ending. */
+  detach(): void {
     const { child } = this;
     child.unref();
     child.stdin?.end();

@@ -9,6 +9,8 @@ export interface HooksSetting {
   readonly dataDir: string;
   /** Only under test: the URL of the test provider. */
   readonly providerUrl: string;
+  /** Only under a test with the option `database`: its URL through the harness's relay. It is the same in all cases. */
+  readonly databaseUrl?: string;
 }
 
 /** `close` ends the connections and timers of this instance. A test calls it where it cannot kill a process. */

@@ -24,7 +24,7 @@ export interface Described {
   readonly spec: Optional<Command & { cwd: string; passEnv: readonly string[] }> & {
     readonly server: Optional<Command & { url: string; port: string | number }> | undefined;
     readonly services: readonly { readonly name: string; readonly env?: string | undefined }[];
-    readonly database?: { readonly env?: string | undefined } | undefined;
+    readonly database?: { readonly name?: string; readonly env?: string | undefined } | undefined;
   };
   /** The routes that are the hooks. Absent if `run` serves hooks itself. */
   readonly binding?: Binding | undefined;
@@ -46,6 +46,8 @@ export interface Setting {
   readonly providerUrl?: string;
   /** Only under test: the `database` of the file, which the harness has started. */
   readonly databaseUrl?: string;
+  /** Only under test: further variables for a command, such as those of its clock. */
+  readonly variables?: Readonly<Record<string, string>>;
   readonly dataDir?: string;
   /** Told of what a command prints. */
   readonly printed?: (text: string) => void;
@@ -130,18 +132,17 @@ function withSecret(launch: Launch, secret: string): Launch {
 function surroundings({ where, file }: Source, setting: Setting, command: string, port: number): Omit<Launch, 'kind'> {
   const { providerUrl, dataDir = process.env.FINALITY_DATA_DIR ?? resolve() } = setting;
   const told = { PORT: String(port), FINALITY_PROVIDER_URL: providerUrl };
-  if (file === undefined) return { ...setting, command, env: { ...process.env, ...told } };
+  if (file === undefined) return { ...setting, command, env: { ...process.env, ...setting.variables, ...told } };
   const { services, database, server, env, passEnv = [], cwd = '' } = file.spec;
   const here = resolve(dirname(where));
   const urls = services.map(({ name, env = '' }) => [name, env, providerUrl ?? process.env[env]] as const);
   const ofServices = Object.fromEntries(urls.map(([name, , is]) => [`${name}.url`, is]));
-  const values = { dir: dataDir, here, port, ...ofServices, ...(database && databaseValues(database.env, setting)) };
+  const values = { dir: dataDir, here, port, ...ofServices, ...(database && databaseValues(database, setting)) };
   const fill = (text: string): string => filledText(text, (name) => Reflect.get(values, name));
   const inherited = providerUrl === undefined ? Object.keys(process.env) : ['PATH', 'HOME', 'LANG', ...passEnv];
   const variables = [
     ...inherited.map((name) => [name, process.env[name]]),
-    /** The port of the harness has no TLS, on which some drivers insist by default. */
-    ...(setting.databaseUrl?.startsWith('postgres') ? [['PGSSLMODE', 'disable']] : []),
+    ...Object.entries(setting.variables ?? {}),
     ...Object.entries({ ...env, ...server?.env }).map(([name, value]) => [name, fill(value)]),
     ...urls.filter(([, name]) => name !== '').map(([, name, is]) => [name, is]),
     [typeof server?.port === 'string' ? server.port.slice('env:'.length) : 'PORT', told.PORT],
@@ -155,7 +156,10 @@ function surroundings({ where, file }: Source, setting: Setting, command: string
 }
 
 /** The values of `{database.url}` and its parts. In production, the URL is that of the variable which the file names. */
-function databaseValues(variable: string | undefined, { databaseUrl }: Setting): Readonly<Record<string, string>> {
+function databaseValues(
+  { name: service = 'database', env: variable }: NonNullable<Described['spec']['database']>,
+  { databaseUrl }: Setting,
+): Readonly<Record<string, string>> {
   const url = databaseUrl ?? process.env[variable ?? ''];
   if (url === undefined || !URL.canParse(url)) {
     const remedy =
@@ -166,7 +170,7 @@ function databaseValues(variable: string | undefined, { databaseUrl }: Setting):
   const usualPort = protocol.startsWith('postgres') ? '5432' : '3306';
   const login = { user: decoded(username), password: decoded(password) };
   const parts = Object.entries({ url, host, port: port || usualPort, name: decoded(pathname.slice(1)), ...login });
-  return Object.fromEntries(parts.map(([name, part]) => [`database.${name}`, part]));
+  return Object.fromEntries(parts.map(([name, part]) => [`${service}.${name}`, part]));
 }
 
 /** A module exports `createHooks(setting)`. The sidecar runs it in its own process. */

@@ -224,6 +224,10 @@ export const conformanceResultSchema = z.object({
     .object({
       variable: z.string().optional().describe('What stands for a target that is a function or an object.'),
       options: z.record(z.string(), z.unknown()).describe('The options of the library that a repeat needs.'),
+      variables: z
+        .array(z.string())
+        .optional()
+        .describe('The names of further such options, whose values are code or secret.'),
     })
     .optional()
     .describe('A failure is repeated by a test, and not by a command.'),

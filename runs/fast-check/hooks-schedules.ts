@@ -1,5 +1,7 @@
 /** The arbitrary of schedules for hooks. The real kit makes the calls, so no schedule has a call that the contract rules out. */
 import fc from 'fast-check';
+import { STOP_FAULTS } from '../../conformance/sink/hooks/suite/database/stops.ts';
+import { WAIT } from '../../conformance/sink/hooks/suite/drawn-faults.ts';
 import { PROVIDER_FAULTS } from '../../conformance/sink/hooks/suite/fault-cases.ts';
 import { WIRE_FAULTS } from '../../conformance/sink/hooks/suite/kit-run.ts';
 import type { Injection } from '../../harness/search/faults.ts';
@@ -9,7 +11,7 @@ import { concatenated, inPercent, type Lists, plainRecord } from './lists.ts';
 export interface HooksSchedule {
   /** What the coordinator wants for `key-1`, `key-2` and so on. A key that is not reserved is aborted all the same. */
   readonly scenario: { readonly decisions: readonly ('COMMIT' | 'ABORT')[] };
-  /** The faults at the calls of hooks, and at their requests to a provider. */
+  /** The faults at the calls of hooks, at their requests to a provider and at their statements, and the waits. */
   readonly steps: readonly Injection<string>[];
 }
 
@@ -21,9 +23,27 @@ const FAULT_PERCENT: Readonly<Record<HookName, readonly number[]>> = {
   lookUp: [25, 20],
 };
 
+/** For the first call of each hook. Most races need one exact statement, so stops are frequent. */
+const STOP_PERCENT: Readonly<Record<HookName, number>> = { reserve: 60, post: 70, release: 80, lookUp: 50 };
+const WAIT_PERCENT = 5;
+
+const HOOK = `(${Object.keys(FAULT_PERCENT).join('|')})`;
 export const CALL_OF_HOOKS: RegExp = new RegExp(
-  `^key-[1-4] (request of )?(${Object.keys(FAULT_PERCENT).join('|')})#[1-9]\\d*$`,
+  `^key-[1-4] ((request of )?${HOOK}#[1-9]\\d*|statement [1-9]\\d* of ${HOOK}#1|${WAIT.at})$`,
 );
+
+/** Most calls have few statements, and those of an ORM may have many. */
+const STATEMENT = fc.oneof(
+  { withCrossShrink: true },
+  { arbitrary: fc.noBias(fc.integer({ min: 1, max: 5 })), weight: 4 },
+  { arbitrary: fc.noBias(fc.integer({ min: 6, max: 16 })), weight: 1 },
+);
+
+function stopIn(hook: string, percent: number): Lists<Injection<string>> {
+  const names = Object.entries(STOP_FAULTS).flatMap(([name, { at }]) => (at.some((each) => each === hook) ? name : []));
+  const at = STATEMENT.map((nth) => `statement ${nth} of ${hook}#1`);
+  return inPercent(percent, fc.tuple(plainRecord({ at, fault: fc.constantFrom(...names) })));
+}
 
 /** The name of the key is still missing before each `at`. */
 function faultsAt(prefix: string, names: readonly string[]): Lists<Injection<string>> {
@@ -42,9 +62,11 @@ export function hooksSchedules(): fc.Arbitrary<HooksSchedule> {
     'request of ',
     PROVIDER_FAULTS.map(({ name }) => name),
   );
+  const stops = Object.entries(STOP_PERCENT).map(([hook, percent]) => stopIn(hook, percent));
+  const wait = inPercent<Injection<string>>(WAIT_PERCENT, fc.constant([WAIT]));
   const order = plainRecord({
     decision: fc.constantFrom('COMMIT', 'COMMIT', 'ABORT'),
-    faults: concatenated(atCalls, atRequests),
+    faults: concatenated(atCalls, atRequests, ...stops, wait),
   });
   const optionalOrder = inPercent(60, fc.tuple(order));
   return concatenated(optionalOrder, optionalOrder, optionalOrder, optionalOrder)

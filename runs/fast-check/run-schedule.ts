@@ -1,5 +1,7 @@
 /** Runs one drawn schedule against a real sink or hooks, with the trial and the rules of `finality test`. */
 import fc from 'fast-check';
+import { BROKEN_BEFORE } from '../../conformance/sink/hooks/suite/money/comparison.ts';
+import { HOOKS_OPTIONS } from '../../harness/hooks-options.ts';
 import type { Play } from '../../harness/runner/generated-case.ts';
 import { runSuite } from '../../harness/runner/suite.ts';
 import type { Injection } from '../../harness/search/faults.ts';
@@ -24,7 +26,14 @@ const OPTIONS = [
   'yesSandbox',
   'signal',
   'verbose',
+  ...HOOKS_OPTIONS,
 ] as const;
+
+/**
+ * The source texts of `always` in the schedules that have failed. Shared books stay wrong after that, and the smaller schedules that
+ * fast-check tries next must not fail for it.
+ */
+const invariantsOfFailures = new Set<string>();
 
 export interface RunScheduleOptions extends Pick<ConformanceOptions, (typeof OPTIONS)[number]> {
   /** For your own assertions. It is called once the schedule has passed and the target has stopped, before `dataDir` is removed. */
@@ -76,6 +85,12 @@ export async function runSchedule(
     /** Such as one in which the target makes up months of retries. fast-check fails if it has to skip too many. */
     fc.pre(play?.result.verdict.verdict !== 'not applicable');
     const failure = failureMessage(result, { verbose: options.verbose, withCode: false });
+    const invariant = String(options.always);
+    if (failure !== '') invariantsOfFailures.add(invariant);
+    if (result.unseen.includes(BROKEN_BEFORE) && !invariantsOfFailures.has(invariant))
+      throw new Error(
+        '`always` fails before any call of this schedule, so it can check nothing: begin with books that add up',
+      );
     if (failure !== '' || play === undefined) throw new Error(failure);
     const applied = play.schedule.steps;
     const isApplied = ({ at, fault }: Injection<string>): boolean =>

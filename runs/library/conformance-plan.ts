@@ -1,4 +1,6 @@
 /** The options of a conformance run, and what they ask for: its plan, and the header of its record. */
+
+import { hooksOptionsIn } from '../../harness/hooks-options.ts';
 import type { Role } from '../../harness/role.ts';
 import type { TestPlan } from '../../harness/runner/plan.ts';
 import { SEARCH_DEFAULTS } from '../../harness/runner/search-record.ts';
@@ -52,8 +54,6 @@ export interface ConformanceOptions extends TargetOptions, RunOptions {
   readonly sources?: readonly string[];
   /** For a saga: a workflow document, whose steps are searched in place of the suite's cases. */
   readonly workflow?: string;
-  /** For hooks: it throws, or returns false, if their books do not add up. */
-  readonly always?: () => unknown;
   /** `i/n`. */
   readonly shard?: string;
 }
@@ -73,8 +73,8 @@ export function planned(
   const { cases, sources = [], cardKey, probe } = options;
   if (options.workflow !== undefined && role.name !== 'saga')
     throw usageError(`--workflow: the role ${role.name} has no use for it; leave it out`);
-  if (options.always !== undefined && role.name !== 'hooks')
-    throw usageError(`always: the role ${role.name} has no use for it; leave it out`);
+  const [idle] = role.withExtras === undefined ? hooksOptionsIn(options) : [];
+  if (idle !== undefined) throw usageError(`${idle}: the role ${role.name} has no use for it; leave it out`);
   const unknown = cases?.find((id) => !role.cases.some((each) => each.id === id));
   if (unknown !== undefined)
     throw usageError(

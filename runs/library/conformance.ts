@@ -2,6 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
+import { hooksOptionsIn } from '../../harness/hooks-options.ts';
 import type { Target } from '../../harness/process/targets/target.ts';
 import type { Role } from '../../harness/role.ts';
 import { searchIn } from '../../harness/runner/plan.ts';
@@ -25,6 +26,7 @@ import type { OpenRun } from '../store/open-run.ts';
 import { refuseOverwriting, written } from '../store/results.ts';
 import { VERSION } from '../version.ts';
 import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned } from './conformance-plan.ts';
+import { checkOptionNames } from './option-names.ts';
 import type { Outcome } from './outcome.ts';
 import { type AnyTarget, namingOf, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
 import { optionsToRepeat, targetOptionsIn } from './target-options.ts';
@@ -58,6 +60,16 @@ export async function runConformance(
   roleName: RoleName,
   input: AnyTarget,
   options: ConformanceOptions = {},
+): Promise<Conformance> {
+  checkOptionNames('runConformance', options);
+  return testRole(roleName, input, options);
+}
+
+/** For the command, whose options have been checked, and include some for its own output. */
+export async function testRole(
+  roleName: RoleName,
+  input: AnyTarget,
+  options: ConformanceOptions,
 ): Promise<Conformance> {
   const run = new ConformanceRun(roleName, input, options);
   try {
@@ -145,15 +157,17 @@ export class ConformanceRun {
     const result = conceal(judged);
     const isAbsent = result.sink === null && hasNoProgram(this.name);
     const variable = (typeof input === 'function' && /^\w+$/.exec(input.name)?.[0]) || this.role.factory;
+    const variables = hooksOptionsIn(options);
     const inCode = {
       ...(typeof input !== 'string' && { variable }),
       options: optionsToRepeat(options, conceal.command),
+      ...(variables.length > 0 && { variables }),
     };
     return {
       ...result,
       target: this.shown,
       ...(flags.length > 0 && { options: flags.join(' ') }),
-      ...((this.isInRunner || typeof input !== 'string') && { inCode }),
+      ...((this.isInRunner || typeof input !== 'string' || variables.length > 0) && { inCode }),
       unseen: [...(survivesKill ? [survivesKill] : []), ...result.unseen, ...(isAbsent ? [NO_PROGRAM] : [])],
     };
   }
@@ -194,7 +208,7 @@ export class ConformanceRun {
       ...this.question,
       patienceMs,
       jobs,
-      target: { ...target, always: options.always },
+      target,
       version: VERSION,
       signal: end.signal,
       ...(workflow === undefined ? {} : { workflow }),

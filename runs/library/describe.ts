@@ -6,6 +6,7 @@ import type { Role } from '../../harness/role.ts';
 import { withSharedState } from '../../harness/runner/named-target.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
+import { checkOptionNames } from './option-names.ts';
 import { SuiteTests, type Test } from './suite-tests.ts';
 import { type AnyTarget, type RoleName, roleFrom, type TargetInput } from './target.ts';
 
@@ -41,6 +42,7 @@ const MARGIN_SECONDS = 30;
 export function describeConformance(role: 'hooks', createHooks: CreateHooks, options: DescribeOptions): void;
 export function describeConformance(role: RoleName, target: TargetInput, options: DescribeOptions): void;
 export function describeConformance(roleName: RoleName, target: AnyTarget, options: DescribeOptions): void {
+  checkOptionNames('describeConformance', options, ['describe', 'it', 'only', 'patienceMs']);
   const { describe, it, only, patienceMs, ...others } = options;
   const role = roleFrom(roleName, target);
   const isCase = (id: string): boolean => role.cases.some((each) => each.id === id);
@@ -90,7 +92,7 @@ function testsOfCases(role: Role, options: ConformanceOptions): readonly Test[] 
   if (schedule !== undefined || searchOnly === true) return [];
   const wanted = role.cases
     .filter((each) => isWanted(each, cases, powerLoss))
-    .map((each) => ({ ...each, onlyFor: cases === undefined ? role.onlyFor?.(each) : undefined }));
+    .map((each) => ({ ...each, onlyFor: cases === undefined ? role.onlyFor?.(each, options) : undefined }));
   const single = wanted
     .filter(({ onlyFor }) => onlyFor === undefined)
     .map(({ id, title }) => ({ id, name: `${id}: ${title}`, cases: [id], seconds: secondsFor(SECONDS.case, options) }));

@@ -69,8 +69,10 @@ export class SuiteTests {
     const verdicts = [...this.verdicts.values()];
     if (verdicts.every(({ is }) => is === 'skipped'))
       throw testFailure(`nothing was judged: ${verdicts.at(-1)?.text ?? 'no case was run'}`);
-    const note = verdicts.some(({ is }) => is === 'failed') ? undefined : this.begun?.run.survivesKill;
-    return note && `Not tested: ${note}.`;
+    if (this.begun === undefined || verdicts.some(({ is }) => is === 'failed')) return undefined;
+    const { run, suite } = this.begun;
+    const { unseen } = run.described(suite.result(run.shown));
+    return unseen.map((line) => `Not tested: ${withOptionNames(line)}.`).join('\n') || undefined;
   }
 
   private leaveToGate(): boolean {

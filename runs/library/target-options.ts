@@ -1,4 +1,6 @@
 /** The options that say how a target is started, killed and looked at: without them a run cannot be repeated. */
+
+import { type HooksOptions, hooksOptionsIn } from '../../harness/hooks-options.ts';
 import { quoted } from '../../reports/index.ts';
 import { withoutValue } from '../secrets.ts';
 
@@ -16,7 +18,7 @@ const VALUED = [
   'leftStanding',
 ] as const;
 
-export type TargetOptions = { readonly [name in (typeof VALUED)[number]]?: string } & {
+export type TargetOptions = HooksOptions & { readonly [name in (typeof VALUED)[number]]?: string } & {
   /** Needed for a target behind HTTP: says that it is no production system. */
   readonly yesSandbox?: boolean;
   /** Each kill is also a loss of power in the data folder. */
@@ -26,13 +28,19 @@ export type TargetOptions = { readonly [name in (typeof VALUED)[number]]?: strin
 };
 
 /** The texts that may hold a password. */
-export const commandsIn = (options: TargetOptions): readonly string[] => VALUED.flatMap((name) => options[name] ?? []);
+export const commandsIn = (options: TargetOptions): readonly string[] => {
+  const { database } = options;
+  const ofDatabase = [database, Object(database).setup].filter((each) => typeof each === 'string');
+  return [...VALUED.flatMap((name) => options[name] ?? []), ...ofDatabase];
+};
 
 /** The flags that let the harness bring about more faults, or judge more. */
 export const meansIn = (options: TargetOptions): readonly string[] => [
   ...VALUED.filter((name) => /Cmd$|^standby$/.test(name) && options[name] !== undefined).map(flagOf),
   ...(options.powerLoss === true ? [flagOf('powerLoss')] : []),
   ...(options.leftStanding === 'fail' ? ['--left-standing fail'] : []),
+  ...hooksOptionsIn(options),
+  ...(typeof options.database === 'object' ? ['a database server that the test starts'] : []),
 ];
 
 /** As a shell reads them; undefined if there are none. Secrets are hidden first, so that the quotes stay whole. */

@@ -100,6 +100,7 @@ export async function withTarget<T>(
   try {
     if (name.startsWith('module:')) options.beforeLoading?.();
     target = orThrow(shown, await opened(role, input, name, commands), EXIT.usage);
+    if (role.withExtras !== undefined) target = orThrow(shown, role.withExtras(target, options), EXIT.usage);
     restore = takeStrayErrors(target);
     ({ conceal } = namingOf(role, input, options, target.commands));
     return await work({ ...target, name: shown }, scratch, conceal);

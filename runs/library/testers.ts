@@ -9,7 +9,7 @@ import type { Journal } from '../../sims/run/journal.ts';
 import { badInput } from '../input-error.ts';
 import { DEFAULT_ROLE, EFFECTS, PARTY, ROLES } from '../roles.ts';
 import { roleOfParts } from '../store/earlier-parts.ts';
-import { type CaseLog, runConformance } from './conformance.ts';
+import { type CaseLog, testRole } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { type EffectsOptions, testEffects } from './effects.ts';
 import type { Outcome } from './outcome.ts';
@@ -49,7 +49,7 @@ const withContract = (role: Role): Tester<z.infer<ReturnType<typeof planSchemaOf
     return planSchemaOf(role);
   },
   obeys: (option) => !ONLY_FOR_EFFECTS.test(option) && !ONLY_FOR_PARTIES.test(option),
-  test: (target, options) => runConformance(role.name as RoleName, target, options),
+  test: (target, options) => testRole(role.name as RoleName, target, options),
   async merged(plan, journal, parts) {
     /** If no file tells two builds apart, the version that the implementation gives may. */
     const versions = new Set(parts.flatMap(({ units }) => units.flatMap(({ value }) => versionIn(value) ?? [])));

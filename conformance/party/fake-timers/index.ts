@@ -2,12 +2,13 @@
  * `composite-finality/fake-timers`: makes a party for `finality test party` of code that uses `setTimeout`, the clock and promises,
  * such as a library from npm. Import it before that code, which may keep `setTimeout` in a variable when it is loaded.
  */
+
+import { routeClocks } from '../../../io/clock-routing.ts';
 import type { TargetHost } from '../../../kit/contract/target-host.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
 import type { Seat } from '../../../sims/party/model-party.ts';
 import type { CreateParty, PartyObject, PartyReaction } from '../objects.ts';
 import { type LengthInModel, PartyTimers } from './party-timers.ts';
-import { routeClocks } from './routing.ts';
 import { Steps } from './steps.ts';
 
 export type { ProgramTimer } from './party-timers.ts';

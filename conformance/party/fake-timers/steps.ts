@@ -1,10 +1,10 @@
 /** Runs one event of a party until its code has nothing left to do but wait, and collects what it has done as a reaction. */
 import { breathe, within } from '../../../io/clock.ts';
+import { onClock, routeClocks } from '../../../io/clock-routing.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
 import type { PartyReaction } from '../objects.ts';
 import { PartyPromises } from './party-promises.ts';
 import type { PartyTimers } from './party-timers.ts';
-import { onClock, routeClocks } from './routing.ts';
 
 /** More callbacks of `setImmediate` in one step are taken for a loop that polls. */
 const MAX_IMMEDIATES = 1_000;

@@ -27,7 +27,7 @@ export class ModuleProcess {
   /** What is compiled goes beside the data folder, so that all starts of a run share it, and the run removes it. */
   constructor(
     file: string,
-    launch: Pick<Launch, 'printed'> & { readonly dataDir: string },
+    launch: Pick<Launch, 'printed' | 'env'> & { readonly dataDir: string },
     receive: (message: FromModule) => void,
   ) {
     host ??= ownScript('harness/process/modules/module-host.ts', 'module-host');

@@ -24,8 +24,6 @@ export interface Life {
 }
 
 export interface Target {
-  /** The user's check of the target's books, if the run has one. */
-  readonly always?: (() => unknown) | undefined;
   /** As on the command line. */
   readonly name: string;
   /** Commands that its file names. Secrets in them are hidden like those in its name. */

@@ -17,6 +17,8 @@ export const HOOKS_REASONS = {
   'hooks/failure-as-absent': FACTS,
   'hooks/look-up-lags': FACTS,
   'hooks/forgotten': FACTS,
+  /** A day after its post or release, a key was taken for a new one. */
+  'hooks/forgets-key': FACTS,
   'hooks/hold-ends-early': FACTS,
   /** A post failed after a kill or a wait. Nothing shows whether its hold was still there, so `reserve` may be the one. */
   'hooks/hold-not-posted': FACTS,

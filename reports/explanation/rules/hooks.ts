@@ -10,10 +10,11 @@ const RULES = {
   'HOOK-REVERSE': 'reverse',
 };
 const ANY = Object.keys(RULES).join(' ');
+const THROWS = 'it throws at every try. The kit takes an exception for unknown, and would repeat the call for ever';
 
 // biome-ignore format: a row is its code and harm, its cause, and its fix; the worst harm comes first
 const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, fix: string])[] = [
-  ['hooks/throws', 'threw {exception}', 'it throws at every try. The kit takes an exception for unknown, and would repeat the call for ever',
+  ['hooks/throws', 'threw {exception}', THROWS,
     'repair what {hook} throws. If the error only says that the work is done already, or was declined, return "done" or "refused"'],
   ['hooks/twice', 'took effect twice for one key',
     'a repeat is not known as one: the key is left out, is new for each try, or is only checked in memory or before the write',
@@ -35,6 +36,8 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
   ['hooks/half-done', 'leaves half of its work when it is killed', 'it writes in two steps, such as a mark and a booking, and a repeat trusts the first',
     'let {hook} write all in one transaction, or let a repeat finish what is missing'],
   ['hooks/forgotten', 'said done, and the effect is gone', 'it is only kept in memory', 'store the effect durably before {hook} answers'],
+  ['hooks/forgets-key', 'has forgotten a key after a day', 'a job or an expiry removes the records of keys that were posted or released, or a query reads only recent ones',
+    'keep the record of each `key` that has ended, and let {hook} find it however old it is'],
   ['hooks/unclear-as-refusal', 'takes an unclear error for a refusal', 'a timeout, a broken connection or an error status is answered as refused',
     'let {hook} answer refused only if the provider has declined, and unknown on every other failure'],
   ['hooks/refused-without-reason', 'refuses what it must accept', 'the reply to a repeat, or to a request of its own that is wrong, is taken for a refusal',
@@ -43,7 +46,7 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
     'let {hook} answer absent only if the provider says that there is none, and unknown on every other reply'],
   ['hooks/look-up-lags', 'does not find an effect that exists, so the payment is sent again', 'the effect was only kept in memory, or it asks a search index, a cache, or under another name than post uses',
     'let {hook} read where the effect is written, by `key`'],
-  ['hooks/hold-ends-early', 'makes a hold that ends before its promise', 'the hold gets a shorter time than was asked for, or is only kept in memory',
+  ['hooks/hold-ends-early', 'makes a hold that ends before its promise', 'a timer or an expiry ends the hold before the time that was asked for, or it is only kept in memory',
     'let {hook} keep the hold, durably, for at least `seconds`'],
   ['hooks/hold-not-posted', 'fails for a hold that reserve has promised', 'either reserve keeps the hold only in memory or for too short a time, or post needs something that a kill or a wait has taken',
     'look for the hold in your books: if it is gone, let reserve keep it, durably, for at least `seconds`; if it is there, let post find it by `key` alone'],
@@ -73,6 +76,18 @@ export const HOOKS_HARMS: readonly Harm[] = [
 ];
 
 export const HOOKS_ADVICE: readonly Advice[] = [
+  adviceFor(
+    'HOOK-RELEASE',
+    'hooks/throws',
+    THROWS,
+    'repair what release throws. A release cannot be refused, and is done only once nothing is reserved for its key',
+  ),
+  adviceFor(
+    'HOOK-LOOKUP',
+    'hooks/throws',
+    THROWS,
+    'repair what lookup throws. If the error only says that there is no such effect, return "absent"',
+  ),
   ...ROWS.map(([code, , cause, fix]) => adviceFor(ANY, code, cause, fix)),
   advice(ANY, null, null),
 ];

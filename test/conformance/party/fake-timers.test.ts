@@ -9,11 +9,11 @@ import {
   withFakeTimers,
 } from '../../../conformance/party/fake-timers/index.ts';
 import { PartyTimers } from '../../../conformance/party/fake-timers/party-timers.ts';
-import { onClock } from '../../../conformance/party/fake-timers/routing.ts';
 import debounce from '../../../examples/parties/debounce.ts';
 import { createParty as createEditor } from '../../../examples/parties/editor.ts';
 import order from '../../../examples/parties/order.ts';
 import { type PartyObject, type TargetHost, testParty } from '../../../index.ts';
+import { onClock } from '../../../io/clock-routing.ts';
 
 const SEAT = { id: 'party', role: 'party', index: 0, input: undefined, parties: {} };
 const GO = { event: { type: 'GO' } };

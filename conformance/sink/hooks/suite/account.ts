@@ -4,6 +4,7 @@ import type { HookName, Outcome } from '../../../../kit/sink/hooks.ts';
 import type { Breakpoints } from './breakpoints.ts';
 import type { Order } from './history.ts';
 import { withDoubt } from './judge.ts';
+import { CURRENCY, newAccount } from './money/accounts.ts';
 import { reversalOf } from './reversals.ts';
 import { answered } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
@@ -15,6 +16,8 @@ export const hookOf = (write: Write): HookName => (write === 'reverse' ? 'post' 
 export class Account {
   /** Of the next orders. */
   amount = 101;
+  /** With a ledger: the account of the next orders. */
+  inLedger = newAccount();
   private readonly trial: HooksTrial;
   private readonly orders: Order[] = [];
 
@@ -30,9 +33,8 @@ export class Account {
 
   /** No other case uses this account. */
   order(amount = this.amount): Order {
-    return this.trial.driver.order({
-      act: this.trial.source.file?.sample ?? { amount, currency: 'EUR', account: 'account-500' },
-    });
+    const act = this.trial.source.file?.sample ?? { amount, currency: CURRENCY, account: 'account-500' };
+    return this.trial.driver.order({ act }, { account: this.inLedger, amount });
   }
 
   async readyFor(write: Write): Promise<Order> {
@@ -56,7 +58,8 @@ export class Account {
     const outcome = await answered(this.trial, hook, order);
     if (outcome === 'done') return order;
     await this.judgeRefusal(hook, order, outcome);
-    const Unjudged = this.trial.driver.rig.audit === undefined ? NotApplicable : NotReached;
+    const { audit, ledger } = this.trial.driver.rig;
+    const Unjudged = (audit ?? ledger) === undefined ? NotApplicable : NotReached;
     throw new Unjudged(`${hook} answers ${outcome} when one account has had ${this.orders.length} orders`);
   }
 

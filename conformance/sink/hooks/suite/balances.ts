@@ -7,9 +7,11 @@ import { NotReached } from '../../../../io/could-not-run.ts';
 import type { HookName } from '../../../../kit/sink/hooks.ts';
 import { Account, hookOf, type Write } from './account.ts';
 import { Breakpoints } from './breakpoints.ts';
-import { Funds, SETTLING_MS } from './funds.ts';
+import { Funds } from './funds.ts';
 import { noteAnswer, type Order } from './history.ts';
 import { RULE_OF } from './judge.ts';
+import { newAccount } from './money/accounts.ts';
+import { SETTLING_MS } from './retries.ts';
 import type { HooksTrial } from './trial.ts';
 
 const CROWD = 4;
@@ -120,22 +122,26 @@ async function settled(gauge: Gauge): Promise<string | undefined> {
 
 export async function balances(trial: HooksTrial): Promise<void> {
   const { canReserve, callsProvider, driver } = trial;
-  const { audit } = driver.rig;
+  const hasLedger = driver.accounts !== undefined;
+  const audit = hasLedger && trial.money.wasBrokenBefore ? undefined : driver.rig.audit;
   const account = new Account(trial);
-  const funds = new Funds(trial, account);
+  const funds = audit === undefined && !hasLedger ? new Funds(trial, account) : undefined;
   /** Hooks that have answered have made their tables. */
-  await (audit ? trial.finish('lookUp', account.order()) : funds.calibrate());
-  if (audit === undefined) trial.unseen.add('balances other than the available amount');
+  await (funds?.calibrate() ?? trial.finish('lookUp', account.order()));
+  if (funds !== undefined)
+    trial.unseen.add('balances other than the available amount of one account. A `ledger` shows all');
   const before = audit && (await settled(audit));
   if (before !== undefined) throw new NotReached(`before any call of this case, ${before}`);
-  const gauge = audit ?? (() => funds.mismatch());
+  const gauge: Gauge = audit ?? (async () => funds?.mismatch());
   const judge = async (situations: readonly Situation[]): Promise<void> => {
     for (const [hook, what, play] of situations) {
       trial.driver.beginStory();
       account.amount += 2;
+      account.inLedger = newAccount();
       await play();
       const wrong = await settled(gauge);
       if (wrong !== undefined) trial.report({ hook, code: 'hooks/wrong-balance', saw: `after ${what}, ${wrong}` });
+      await trial.money.afterCalls();
       trial.check({ clause: RULE_OF[hook], ok: true, saw: `the balance is right after ${what}` });
     }
   };
@@ -148,7 +154,7 @@ export async function balances(trial: HooksTrial): Promise<void> {
   if (!driver.canReverse || callsProvider) return;
   /** A refund need not go back to the free funds. */
   await account.plain('reverse');
-  if (audit === undefined && !(await funds.areDue())) {
+  if (funds !== undefined && !(await funds.areDue())) {
     trial.warn('one reverse does not add its amount to the free funds, so what it does to balances is not seen');
     return;
   }

@@ -7,14 +7,11 @@ import { CannotStart, CouldNotRun } from '../../../../io/could-not-run.ts';
 import { supervisorProgram } from '../../../../io/power/supervisor-program.ts';
 import { chosenPoints } from './chosen-points.ts';
 import { isClear, type Order } from './history.ts';
-import { untilIdle } from './idle.ts';
 import type { HooksTrial } from './trial.ts';
 import { type Change, fileWatch, type Stop, type Watch } from './watch.ts';
 
 /** Hooks that have just started may turn calls away for so long. */
 const STARTING_MS = 3_000;
-/** A second call counts as blocked once all threads were found asleep so often. That outlasts a short pause in its work. */
-const BLOCKED_LOOKS = 10;
 
 const timedSince = (why: string): string => `a crash exactly between two writes of one hook, since ${why}`;
 const someChangesOf = (hook: string): string =>
@@ -36,9 +33,8 @@ async function comeUp(trial: HooksTrial): Promise<boolean> {
 
 /** Starts the hooks anew under the supervisor. Returns why that cannot be done, if so. */
 async function supervise(trial: HooksTrial): Promise<Watch | string> {
-  const { runsInHarness, cannotCrash } = trial.options.target;
-  if (runsInHarness === true || cannotCrash !== null)
-    return 'the harness does not start the hooks as a command. Give hooks:COMMAND to test that';
+  if (trial.driver.rig.isFunction || trial.options.target.cannotCrash !== null)
+    return 'the harness does not start the hooks as a process. Give hooks:module:FILE or hooks:COMMAND to test that, or `database`';
   const supervisor = supervisorProgram();
   if ('whyNot' in supervisor) return `the supervisor cannot run: ${supervisor.whyNot}`;
   /** They may be setting up their books, which the restart must not break off. */
@@ -55,7 +51,7 @@ async function untilEndedOrBlocked(call: Promise<unknown>, hold: Stop): Promise<
     hasEnded = true;
   };
   call.then(end, end);
-  await untilIdle(BLOCKED_LOOKS, hold.isOtherWorkGoingOn, () => hasEnded);
+  await hold.untilOthersWait(() => hasEnded);
 }
 
 /** A *point* is the number of a change within one call, counted from 1. Where a call has none, `Not tested` says why. */
@@ -72,7 +68,7 @@ export class Breakpoints {
   static async open(trial: HooksTrial): Promise<Breakpoints> {
     const { database } = trial.driver.rig;
     if (database !== undefined) await comeUp(trial);
-    const watch = database?.statements ?? (await supervise(trial));
+    const watch = database ?? (await supervise(trial));
     if (typeof watch !== 'string') return new Breakpoints(trial, watch);
     trial.unseen.add(timedSince(watch));
     return new Breakpoints(trial);
@@ -80,6 +76,7 @@ export class Breakpoints {
 
   /** Makes the call, and returns the changes that were seen. */
   async changesOf(call: () => Promise<unknown>): Promise<readonly Change[]> {
+    await this.trial.driver.prepare();
     if (this.watch !== undefined) return this.watch.during(call);
     await call();
     return [];
@@ -104,6 +101,7 @@ export class Breakpoints {
 
   /** Makes the call, and kills the hooks at the point. A call that ends before it is not killed. */
   async killAt<T>(point: number, call: () => Promise<T>): Promise<T> {
+    await this.trial.driver.prepare();
     const open = call();
     const hold = await this.holdAt(point, open);
     if (hold !== undefined) await this.trial.driver.kill().finally(hold.drop);
@@ -119,6 +117,7 @@ export class Breakpoints {
     first: () => Promise<First>,
     second: () => Promise<Second>,
   ): Promise<readonly [First, Second]> {
+    await this.trial.driver.prepare();
     const open = first();
     const hold = await this.holdAt(point, open);
     const other = second();
@@ -142,7 +141,7 @@ export class Breakpoints {
     const { trial } = this;
     const isPosted = ({ phase }: Order): boolean => phase === 'posted';
     const posted = trial.driver.history.orders.find(isPosted);
-    if (posted === undefined) return false;
+    if (posted === undefined || trial.driver.rig.sharesDatabase) return false;
     const outcome = await unlessUnusable(trial.driver.lookUpElsewhere(posted));
     await comeUp(trial);
     return outcome === 'done';

@@ -2,20 +2,21 @@
 
 import type { CaseRow } from '../../../../harness/case-row.ts';
 import { sleep } from '../../../../io/clock.ts';
-import { processesOf } from '../../../../io/launch/process.ts';
-import { isBusy } from '../../../../io/launch/tree.ts';
 import type { HookCall, HookName } from '../../../../kit/sink/hooks.ts';
 import { balances } from './balances.ts';
+import { meetStatements } from './database/statement-cases.ts';
 import { acrossRestarts, faultsFor, meetFaults, meetOutage, meetSilence, unconfirmed } from './fault-cases.ts';
 import type { Order } from './history.ts';
 import { untilIdle } from './idle.ts';
 import { RULE_OF } from './judge.ts';
 import { killAtWork } from './kills.ts';
+import { competeForLastFunds } from './money/last-funds.ts';
 import { otherActs } from './other-acts.ts';
 import { lookUpMeetsPost, releaseMeetsReserve, SLOW } from './races.ts';
 import { reversals } from './reversals.ts';
 import { ended, expectReleased, held } from './steps.ts';
-import { type HooksTrial, NO_PROVIDER } from './trial.ts';
+import { letTimePass } from './time/time-cases.ts';
+import { type Demands, type HooksTrial, NO_DATABASE, NO_LEDGER, NO_PROVIDER } from './trial.ts';
 
 /** Why a case that needs this does not apply. */
 export const NEEDS = {
@@ -26,13 +27,16 @@ export const NEEDS = {
     !canReverse ? 'only for hooks with reverse' : sight === 'mock' ? 'reverse is not tested at a mock' : null,
   refusals: (trial) => (faultsFor(trial, [{ name: 'refused' }]).length > 0 ? null : 'the file leaves out "refused"'),
   balance: ({ driver, callsProvider, canReserve, source }) =>
-    driver.rig.audit !== undefined || (canReserve && !callsProvider && source.file?.sample === undefined)
+    (driver.rig.audit ?? driver.accounts) !== undefined ||
+    (canReserve && !callsProvider && source.file?.sample === undefined)
       ? null
-      : 'only for hooks whose balances the test can read; "always" shows one, as an option of a test or in an effects file',
+      : 'only for hooks whose balances the test can read; a `ledger` shows them, as an option of a test or in an effects file',
+  database: ({ driver }) => (driver.rig.database === undefined ? NO_DATABASE : null),
+  ledger: ({ driver }) => (driver.accounts === undefined ? NO_LEDGER : null),
   kills: (trial) => trial.options.target.cannotCrash,
 } as const satisfies Record<string, (trial: HooksTrial) => string | null>;
 
-export interface HooksCase extends CaseRow {
+export interface HooksCase extends CaseRow, Demands {
   readonly needs: readonly (keyof typeof NEEDS)[];
   run(trial: HooksTrial): Promise<unknown>;
 }
@@ -81,10 +85,7 @@ async function repeats(trial: HooksTrial, between: () => unknown): Promise<void>
   await expectReleased(trial, other, 'hooks/hold-left');
 }
 
-function tidiedUp({ driver: { rig } }: HooksTrial): Promise<void> {
-  const processes = processesOf(rig.dataDir);
-  return untilIdle(TIDYING_LOOKS, () => processes.some(isBusy));
-}
+const tidiedUp = ({ driver }: HooksTrial): Promise<void> => untilIdle(TIDYING_LOOKS, driver.rig.watchProcesses());
 
 /** The mark of a release must outlast whatever comes after it, also if the hooks tidy up behind an answer. */
 async function overtake(trial: HooksTrial, between: () => unknown): Promise<void> {
@@ -128,6 +129,16 @@ const perHook = (id: string, title: string, run: (trial: HooksTrial, hook: HookN
     });
   });
 
+const NEEDS_OF_HOOK = { reserve: ['holds'], post: [], release: ['holds'], lookUp: [], reverse: ['reverse'] } as const;
+const STATEMENT_CASES = ([...HOOKS, 'reverse'] as const).map((hook) =>
+  define(
+    `${hook.toLowerCase()}-statements`,
+    `${hook} is stopped before each of its statements, and meets a concurrent call or a fault.`,
+    ['database', ...NEEDS_OF_HOOK[hook]],
+    (trial) => meetStatements(trial, hook),
+  ),
+);
+
 /** Those that wait come early, so that the others run beside them. */
 export const HOOKS_CASES: readonly HooksCase[] = [
   define(
@@ -143,6 +154,8 @@ export const HOOKS_CASES: readonly HooksCase[] = [
         await expectReleased(trial, await ended(trial, await held(trial), 'release'), 'hooks/hold-left');
     },
   ),
+  ...STATEMENT_CASES,
+  define('last-funds', 'Two orders compete for funds that cover only one.', ['ledger', 'holds'], competeForLastFunds),
   ...perHook('meets-silence', 'gets no reply, and its request arrives late.', meetSilence),
   define('hold-lasts', 'A hold is posted some seconds after it was made.', ['holds'], async (trial) => {
     const order = await held(trial);
@@ -268,4 +281,13 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     ['balance'],
     balances,
   ),
+  {
+    ...define(
+      'time',
+      'A reservation is posted just before its time is over, and its key is still known a day later.',
+      [],
+      letTimePass,
+    ),
+    skipsTime: true,
+  },
 ];

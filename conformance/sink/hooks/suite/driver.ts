@@ -15,6 +15,7 @@ import {
   type Plan,
   type Sight,
 } from './history.ts';
+import { Accounts, type Charge, CURRENCY, newAccount } from './money/accounts.ts';
 import type { ProviderServer } from './provider-server.ts';
 import { isMute, MAX_TRYING_MS, PAUSES_MS, TIMEOUT_MS } from './retries.ts';
 import { type Hooked, inOtherRig, Rig } from './rig.ts';
@@ -37,17 +38,22 @@ export class HooksDriver {
   /** Null until the first start of a run. */
   sight: Sight | null;
   canReverse = false;
+  /** With a ledger, from the start on. */
+  accounts: Accounts | undefined;
+  openCalls = 0;
+  onResponse: (called: Answered) => void = () => {};
   private readonly hooked: Hooked;
   private readonly options: TrialOptions;
   /** Nothing may start the hooks again before their folder is rolled back. */
   private killing: Promise<void> | undefined;
 
   /** `options.name` begins the ids of its orders. */
-  constructor(hooked: Hooked, options: TrialOptions, sight: Sight | null) {
+  constructor(hooked: Hooked, options: TrialOptions, sight: Sight | null, skipsTime: boolean) {
     this.hooked = hooked;
     this.options = options;
     this.sight = sight;
-    this.rig = options.spare?.take(Rig) ?? new Rig(hooked, options);
+    this.rig = (skipsTime ? undefined : options.spare?.take(Rig)) ?? new Rig(hooked, options, skipsTime);
+    this.rig.onDriverError = () => void this.kill();
     this.provider = this.rig.provider;
     this.provider.serve(this.history, () => this.kill());
   }
@@ -56,11 +62,18 @@ export class HooksDriver {
     this.options.transcript?.keepLog(() => this.rig.log);
     await this.rig.start();
     this.canReverse = await this.rig.connection.canReverse();
-    this.sight ??= await this.findSight();
+    this.accounts ??= this.rig.ledger && new Accounts(this.rig.ledger);
+  }
+
+  /** Starts the hooks if they were killed, and gives the new orders their accounts. So none of that is taken for the work of a call. */
+  async prepare(): Promise<void> {
+    await this.killing;
+    await this.rig.connection.start();
+    await this.accounts?.prepare();
   }
 
   /** Hooks without a file may call the test provider or keep their own books. One order shows which. */
-  private async findSight(): Promise<Sight> {
+  async findSight(): Promise<Sight> {
     const { file } = this.hooked.source;
     if (file !== undefined) return file.provided ? 'mock' : file.own ? 'list' : 'answers';
     const [order, deadline] = [this.order(), preciseTime() + MAX_TRYING_MS];
@@ -103,18 +116,19 @@ export class HooksDriver {
     this.history.events.push({ type: 'note', kind, text, order });
   }
 
-  /** A first order begins a new story. `beside` belongs to the same story. */
-  order(beside?: Partial<HookCall>): Order {
+  /** A first order begins a new story. `beside` belongs to the same story. With a ledger, an order without an act or a `charge` gets a new account. */
+  order(beside?: Partial<HookCall>, charge?: Charge): Order {
     if (beside === undefined) this.beginStory();
     const { name } = this.options;
     const number = this.history.orders.length + 1;
+    const amount = 1900 + number;
     const idOf = (kind: string): string => `${name}.${kind}-${number}`;
     const call: HookCall = {
       idempotencyKey: '',
       reservationId: createHash('sha256').update(`${name} ${number}`).digest('hex').slice(0, 32),
       reservationReference: '',
       holdMs: 3_660_000,
-      act: this.hooked.source.file?.sample ?? { amount: 1900 + number, currency: 'EUR', account: `account-${number}` },
+      act: { ...(this.hooked.source.file?.sample ?? { amount, currency: CURRENCY, account: `account-${number}` }) },
       compositeId: idOf('composite'),
       childId: idOf('child'),
       handleId: idOf('handle'),
@@ -122,15 +136,20 @@ export class HooksDriver {
     };
     const order: Order = { name: `key-${number}`, call, phase: 'new' };
     this.history.orders.push(order);
+    this.accounts?.add(order, charge ?? (beside?.act === undefined ? { account: newAccount(), amount } : undefined));
     return order;
   }
 
   /** Records the call and its response. The order's phase says here that the call has begun; `noteAnswer` later says how it has ended. */
-  async ask(hook: HookName, order: Order, plan?: Plan): Promise<Answered> {
+  ask(hook: HookName, order: Order, plan?: Plan): Promise<Answered> {
+    this.openCalls++;
+    return this.recordedCall(hook, order, plan).finally(() => this.openCalls--);
+  }
+
+  private async recordedCall(hook: HookName, order: Order, plan: Plan | undefined): Promise<Answered> {
     const { rig, history } = this;
     const { transcript, power } = this.options;
-    await this.killing;
-    await rig.connection.start();
+    await this.prepare();
     const [name, phaseBefore] = [hookFor(hook, order.call), order.phase];
     if (hook === 'post' && order.phase !== 'posted') order.phase = 'posting';
     if (hook === 'release' && order.phase !== 'released') order.phase = 'releasing';
@@ -153,6 +172,7 @@ export class HooksDriver {
     transcript?.note('<', { hook: name, ...heard });
     const answered = Object.assign(called, heard);
     history.events.push({ type: 'response', called: answered });
+    this.onResponse(answered);
     const { file, where } = this.hooked.source;
     if ((file?.spec.run ?? where).startsWith('stdio:') && isMute(history)) throw new Unanswered(MUTE);
     return answered;
@@ -160,6 +180,7 @@ export class HooksDriver {
 
   /** What hooks that start in another folder say of this effect. It ends those of this trial, which may have a fixed port. */
   async lookUpElsewhere({ call }: Order): Promise<Outcome> {
+    if (this.rig.sharesDatabase) return 'done';
     await this.rig.connection.kill();
     const lookUp = callFor('lookUp', call, this.rig.canReserve);
     const ask = ({ connection }: Rig) => hear(connection.send, 'lookUp', lookUp, TIMEOUT_MS);

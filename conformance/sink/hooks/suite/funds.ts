@@ -2,14 +2,15 @@
 import { sleep } from '../../../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../../../io/could-not-run.ts';
 import type { Account } from './account.ts';
+import { SETTLING_MS } from './retries.ts';
 import { answered } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
 
-/** A balance may follow its records so much later. */
-export const SETTLING_MS = 3_000;
+/** Funds count as growing if so many measurements in a row find more. */
+const GROWING_ROUNDS = 3;
 const LARGEST = 2 ** 52;
 const NO_BALANCE = 'the largest amount that reserve accepts is no plain balance';
-const REMEDY = 'An effects file with "always" can tell';
+const REMEDY = 'A `ledger` can tell, as an option of the test or a field of its file (docs/hooks.md)';
 
 export class Funds {
   private readonly trial: HooksTrial;
@@ -26,11 +27,10 @@ export class Funds {
     const { trial, account } = this;
     /** Funds that others share must not be held. */
     if ((await trial.driver.lookUpElsewhere(await account.plain('post'))) !== 'absent')
-      throw new NotApplicable(
-        'the books are not in FINALITY_DATA_DIR, and neither the test nor a file has "always", which checks their sums',
-      );
+      throw new NotApplicable('the books are not in FINALITY_DATA_DIR, and no `ledger` shows their balances');
     const free = await this.measure();
     this.opening = free + account.spent;
+    if (await this.cover(free + 1)) await this.failIfGrowing(free);
     /** A limit on all holds of a day looks the same, so nobody is blamed. */
     if (free > 1 && !(await this.cover(free - 1))) {
       await sleep(SETTLING_MS);
@@ -64,6 +64,21 @@ export class Funds {
     const saw = `${free} can be reserved, and ${due} should be free`;
     if ((free - due) % amount === 0) return `${saw} (each order is for ${amount})`;
     throw new NotReached(`${saw}, which no order explains. ${REMEDY}`);
+  }
+
+  /** A measurement only reserves and releases. A rolling limit may rise meanwhile, but by no more than was spent. */
+  private async failIfGrowing(first: number): Promise<void> {
+    let free = first;
+    for (let round = 0; round < GROWING_ROUNDS; round++) {
+      const next = await this.measure();
+      if (next <= free) return;
+      free = next;
+    }
+    if (free - first <= this.account.spent) return;
+    this.trial.driver.beginStory();
+    await this.account.plain('release');
+    const saw = `${first} could be reserved, and after further reserves with their releases ${free}. Expected the same funds.`;
+    this.trial.report({ hook: 'release', code: 'hooks/wrong-balance', saw });
   }
 
   private async measure(): Promise<number> {

@@ -14,6 +14,10 @@ export interface Order {
   phase: 'new' | 'held' | 'posting' | 'posted' | 'releasing' | 'released';
   /** The provider refuses whatever is new for it. */
   isDeclined?: true;
+  /** It competes with another order for the last funds, so its reserve may be refused. */
+  mayLackFunds?: true;
+  /** Before which statement a call for it or for its rival was stopped, and what happened there, as a sentence. */
+  stop?: string;
   /** What came between its reserve and its post. */
   outlived?: 'a kill' | 'a wait';
   /** The one that the kit would keep: of the first `post` or `lookUp` that was done. */
@@ -48,6 +52,8 @@ export interface Called extends Partial<Heard> {
   endedAt?: number;
   /** The time for its response was over before one came. */
   hasTimedOut?: true;
+  /** One of its statements got an error, or lost its connection. */
+  hadStatementFault?: true;
 }
 
 export type Answered = Called & Heard;

@@ -30,10 +30,23 @@ interface Instance {
   kill(): Promise<void>;
 }
 
-export function moduleInstance(file: string, setting: HooksSetting, printed: (text: string) => void): Instance {
+/** What a rig gives to each start. */
+export interface Surroundings {
+  readonly setting: HooksSetting;
+  printed(text: string): void;
+  /** For a module, beside those of this process. */
+  readonly variables: Readonly<Record<string, string>>;
+  /** For a function: runs its code on the clock of the case. */
+  onClock<Result>(work: () => Result): Result;
+  /** For a function: ends what the death of a process would, and `close` has not. */
+  afterClose(): Promise<void>;
+}
+
+export function moduleInstance(file: string, { setting, printed, variables }: Surroundings): Instance {
+  const env = { ...process.env, ...variables };
   const waiting = new Map<number, (heard: Heard) => void>();
   let isCreated: (hooks: readonly string[]) => void;
-  const module = new ModuleProcess(file, { dataDir: setting.dataDir, printed }, (message) => {
+  const module = new ModuleProcess(file, { dataDir: setting.dataDir, printed, env }, (message) => {
     if (message.type === 'created') isCreated(message.hooks);
     if (message.type === 'response') waiting.get(message.id)?.(message.heard);
   });
@@ -60,10 +73,9 @@ export function moduleInstance(file: string, setting: HooksSetting, printed: (te
 /** `kill` does not wait for `close`, which may wait for a call whose request the provider holds until the kill is over. */
 export function functionInstance(
   create: CreateHooks,
-  setting: HooksSetting,
-  printed: (text: string) => void,
+  { setting, printed, onClock, afterClose }: Surroundings,
 ): Instance {
-  const making = Promise.resolve(setting).then(create);
+  const making = onClock(() => Promise.resolve(setting).then(create));
   const killed = new AbortController();
   const close = async (): Promise<boolean> => {
     const hooks = await making;
@@ -72,14 +84,16 @@ export function functionInstance(
   };
   const ended = new Promise((resolve) => killed.signal.addEventListener('abort', resolve))
     .then(() => within(close(), CLOSE_MS))
-    .catch((error: unknown) => printed(`the hooks could not be closed: ${thrownText(thrownOf(error))}\n`));
+    .catch((error: unknown) => printed(`the hooks could not be closed: ${thrownText(thrownOf(error))}\n`))
+    .finally(afterClose);
   return {
     created: making.then(hookNamesOf, (error: unknown) =>
       Promise.reject(new Error(`it threw ${thrownText(thrownOf(error))}`)),
     ),
     ended,
     async call(hook, call) {
-      const response = responseOf(await making, hook, structuredClone(call));
+      const hooks = await making;
+      const response = onClock(() => responseOf(hooks, hook, structuredClone(call)));
       const abandoned = ended.then((isClosed) => (isClosed === true ? within(response, ABANDONED_MS) : response));
       const heard = (await Promise.race([response, abandoned])) ?? KILLED;
       return killed.signal.aborted && heard.thrown !== undefined ? KILLED : heard;

@@ -92,11 +92,11 @@ export function judgeAnswer(called: Called, before: Count, after: Count, mayLag:
   const isRepeat = called.phaseBefore === PHASE_AFTER[hook] && hook !== 'lookUp';
   const got = `${isRepeat ? 'A repeated ' : ''}${callText(called)} returned "${outcome}"`;
   const books = after.isInferred === true ? '' : `, and ${counted(after)}`;
-  const saw = `${got}${books}. Expected ${expectedFor(code, hook)}.`;
+  const saw = `${got}${books}. Expected ${expectedFor(code, called)}.`;
   return withDoubt({ hook, code: isShared ? 'hooks/key-shared' : code, saw }, called.order, after);
 }
 
-function expectedFor(code: Code, hook: HookName): string {
+function expectedFor(code: Code, { hook, hadStatementFault }: Called): string {
   switch (code) {
     case 'hooks/twice':
       return 'at most one hold or one effect';
@@ -113,7 +113,7 @@ function expectedFor(code: Code, hook: HookName): string {
     case 'hooks/unclear-as-not-now':
       return '"unknown" or "done", since "not now" says that no hold was made or can still come';
     default:
-      return '"unknown", since a request to the provider had failed';
+      return `"unknown", since ${hadStatementFault ? 'a statement' : 'a request to the provider'} had failed`;
   }
 }
 
@@ -184,7 +184,8 @@ function untruthOfNotNow({ hook, sent }: Called, before: Count, after: Count): C
 /** A false response gets another code if a request of its call had a fault, since the hook has then probably misread that. */
 function untruthOfDefiniteResponse(called: Called, before: Count, after: Count, mayLag: boolean): Code | undefined {
   const { hook, order, outcome, sent } = called;
-  const hadFault = sent.some(({ fault }) => fault !== undefined && fault.delay === undefined);
+  const hadFault =
+    called.hadStatementFault ?? sent.some(({ fault }) => fault !== undefined && fault.delay === undefined);
   if (hook === 'release') {
     if ((after.held ?? 0) === 0) return undefined;
     return hadFault ? 'hooks/unclear-as-done' : 'hooks/hold-left';
@@ -199,7 +200,8 @@ function untruthOfDefiniteResponse(called: Called, before: Count, after: Count, 
     if (made !== 0) return undefined;
     return hadFault ? 'hooks/unclear-as-done' : 'hooks/done-without-effect';
   }
-  if (order.isDeclined === true && (made ?? 0) === 0) return undefined;
+  const mayBeRefused = order.isDeclined ?? (hook === 'reserve' && order.phase === 'new' && order.mayLackFunds);
+  if (mayBeRefused === true && (made ?? 0) === 0) return undefined;
   return hadFault ? 'hooks/unclear-as-refusal' : 'hooks/refused-without-reason';
 }
 

@@ -10,6 +10,8 @@ import type { Heard } from '../../../../kit/hooks/wire.ts';
 import type { HookCall, HookName } from '../../../../kit/sink/hooks.ts';
 import { ReferenceSink } from '../../../../kit/sink/reference-sink.ts';
 import { define, type HooksCase } from './cases.ts';
+import { expectStatements, STOP_FAULTS } from './database/stops.ts';
+import { DrawnFaults, hasWait, WAIT } from './drawn-faults.ts';
 import { faultsFor, PROVIDER_FAULTS } from './fault-cases.ts';
 import type { Order } from './history.ts';
 import { PAUSES_MS } from './retries.ts';
@@ -50,6 +52,8 @@ async function expectToReserve(trial: HooksTrial): Promise<void> {
 
 async function play(trial: HooksTrial, { decisions }: Scenario, injector: Injector<string>): Promise<void> {
   const orders = decisions.map((_, index) => trial.driver.order(index === 0 ? undefined : {}));
+  await trial.driver.prepare();
+  const drawn = await DrawnFaults.begin(trial, injector);
   const late: (() => Promise<unknown>)[] = [];
   const wireFaults = Object.keys(WIRE_FAULTS).filter(
     (name) => name !== 'restart' || trial.options.target.cannotCrash === null,
@@ -67,7 +71,8 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
       );
       return faults.find(({ name }) => name === due);
     };
-    const heard = fault === 'call-late' ? undefined : await trial.call(hook, order, plan);
+    const heard =
+      fault === 'call-late' ? undefined : ((await drawn.before(hook, order)) ?? (await trial.call(hook, order, plan)));
     if (heard !== undefined && fault !== 'answer-lost') return heard;
     trial.driver.note(
       'fault',
@@ -117,15 +122,27 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
 
 export const KIT_GENERATOR: ScheduleGenerator<Scenario, HooksCase, Learnt> = {
   scenario: scenarioSchema,
-  faults: { ...Object.fromEntries(PROVIDER_FAULTS.map(({ name, text }) => [name, { text }])), ...WIRE_FAULTS },
+  faults: {
+    ...Object.fromEntries(PROVIDER_FAULTS.map(({ name, text }) => [name, { text }])),
+    ...WIRE_FAULTS,
+    ...Object.fromEntries(
+      Object.entries(STOP_FAULTS).map(([name, { text }]) => [name, { text: `the call is stopped, and ${text}` }]),
+    ),
+    [WAIT.fault]: { text: 'almost all the time of the reservation passed' },
+  },
   defaultRuns: () => 24,
   bases: ({ canReserve }) => [{ decisions: canReserve ? ['COMMIT', 'ABORT'] : ['COMMIT'] }],
   draw: (dice, { canReserve }) => ({
     decisions: Array.from({ length: 4 }, () => (canReserve && dice.chance(0.5) ? 'ABORT' : 'COMMIT')),
   }),
   smaller: ({ decisions }) => (decisions.length === 1 ? [] : [{ decisions: decisions.slice(0, -1) }]),
-  caseOf: (scenario, injector) =>
-    define('kit', `The kit takes children to ${scenario.decisions.join(', ')}.`, [], (trial) =>
-      play(trial, scenario, injector),
-    ),
+  caseOf: (scenario, injector) => ({
+    ...define('kit', `The kit takes children to ${scenario.decisions.join(', ')}.`, [], async (trial) => {
+      const statements = trial.driver.rig.database?.relayed.statements;
+      const run = () => play(trial, scenario, injector);
+      const hasStop = injector.stepsAt(/ statement /).length > 0;
+      await (statements !== undefined && hasStop ? statements.during(run).then(expectStatements) : run());
+    }),
+    skipsTime: hasWait(injector),
+  }),
 };

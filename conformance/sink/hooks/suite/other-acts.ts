@@ -39,8 +39,8 @@ export async function otherActs(trial: HooksTrial): Promise<void> {
     const [place] =
       kept.find(([at, is]) => isSame(is, value) && (lastOf(at) === lastOf(name) || String(is).length > 3)) ?? [];
     for (const other of place === undefined ? [] : othersFor(name, value)) {
-      const order = trial.driver.order();
-      order.call = { ...order.call, act: Object(replaced(first.call.act, value, other)) };
+      trial.driver.beginStory();
+      const order = trial.driver.order({ act: Object(replaced(first.call.act, value, other)) });
       for (const hook of trial.canReserve ? (['reserve', 'post'] as const) : (['post'] as const)) {
         const called = await trial.driver.ask(hook, order);
         if (called.outcome !== 'done') break;

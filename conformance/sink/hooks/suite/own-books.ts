@@ -1,23 +1,27 @@
-/** What an effects file says of a program's own books: how they are set up, and how they are read. */
+/** What an effects file or a test says of a program's own books: how they are set up, and how they are read. */
 
 import { needsId } from '../../../../effects/drivers/client-order.ts';
 import { itemsOfOrder } from '../../../../effects/drivers/items.ts';
 import { databasesOf, isFirst, type Route, routeOf } from '../../../../effects/file/spec.ts';
 import { isNothing, oneLine } from '../../../../effects/history/records.ts';
+import type { BooksSetting, Ledger, LedgerBalance } from '../../../../harness/hooks-options.ts';
 import { timeoutSignal, within } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { filledCommand } from '../../../../io/launch/filled-command.ts';
 import { MAX_OUTPUT, Process } from '../../../../io/launch/process.ts';
 import { stateIn } from '../../../../io/listing.ts';
 import { Disk } from '../../../../io/power/disk.ts';
-import { filledText, jsonIn, type Values } from '../../../../io/values.ts';
+import { asText, filled, filledText, jsonIn, PLACEHOLDER, type Values } from '../../../../io/values.ts';
 import type { Connection } from '../../../../kit/hooks/open.ts';
 import { Routes } from '../../../../kit/hooks/routes.ts';
 import type { HookCall } from '../../../../kit/sink/hooks.ts';
 import { keyOf } from '../../../../kit/sink/provider-key.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import type { Source } from '../file.ts';
-import type { HooksDatabase } from './database.ts';
+import type { HooksDatabase } from './database/database.ts';
+import { MIGRATION_MS } from './database/sources.ts';
 import type { Count } from './history.ts';
+import { type AccountId, type BoundLedger, CURRENCY } from './money/accounts.ts';
 
 export type Listing = (call: HookCall) => Promise<Count>;
 
@@ -25,8 +29,7 @@ export type Listing = (call: HookCall) => Promise<Count>;
 export type Audit = () => Promise<string | undefined>;
 
 const LIMIT_MS = 30_000;
-/** The migrations of a real application take minutes. */
-const MIGRATION_MS = 300_000;
+const LEDGER_PLACEHOLDERS = ['account', 'amount', 'currency', 'funds'];
 
 async function outputOf(
   command: string,
@@ -84,16 +87,57 @@ export function auditing({ file }: Source, connection: Connection, database?: Ho
   };
 }
 
-/** Adds the option `always` of a test, which throws or returns false if the books are wrong. */
-export function withInvariant(audit: Audit | undefined, always: (() => unknown) | undefined): Audit | undefined {
-  if (always === undefined) return audit;
-  return async () => {
+/** The option `always` of a test, which throws or returns false if the books are wrong. */
+export const invariantOf =
+  (always: () => unknown): Audit =>
+  async () => {
     try {
-      if ((await always()) === false) return '"always" returns false';
+      return (await always()) === false ? '"always" returns false' : undefined;
     } catch (error) {
       return `"always" throws: ${Object(error).message ?? error}`;
     }
-    return audit?.();
+  };
+
+/** The `ledger` of a file, in the form of the option. */
+export function ledgerOfFile({ file }: Source, connection: Connection, database?: HooksDatabase): Ledger | undefined {
+  if (file?.spec.ledger === undefined) return undefined;
+  const { open, balance, act } = file.spec.ledger;
+  const valuesOf =
+    (fields: object): Values =>
+    (name) =>
+      LEDGER_PLACEHOLDERS.includes(name) ? Reflect.get(fields, name) : undefined;
+  const resultOf = async (query: typeof open, fields: object): Promise<unknown> => {
+    const values = valuesOf(fields);
+    if (query.sql !== undefined) return (await database?.rows(query.sql, values))?.[0];
+    const command = filledCommand(query.run ?? '', PLACEHOLDER, values);
+    return [jsonIn(await outputOf(command, connection, { isQuery: query === balance }))].flat()[0];
+  };
+  return {
+    async open(fields) {
+      const { id } = Object(await resultOf(open, fields));
+      return typeof id === 'number' ? id : asText(id);
+    },
+    balance: (fields) => resultOf(balance, fields) as Promise<LedgerBalance>,
+    ...(act && { act: (fields) => ({ ...file.sample, ...Object(filled(act, valuesOf(fields))) }) }),
+  };
+}
+
+/** `onClock` runs the vendor's functions. `sample` has the further fields that the act of a file needs. */
+export function boundLedger(
+  ledger: Ledger,
+  setting: BooksSetting,
+  onClock: <Result>(work: () => Result) => Result,
+  sample?: object,
+): BoundLedger {
+  /** An id that `open` has returned as a number is given back as it was. */
+  const fieldsOf = (account: AccountId) => ({ currency: CURRENCY, account: account as string });
+  return {
+    open: async (account, funds) => onClock(() => ledger.open({ ...setting, ...fieldsOf(account), funds })),
+    balance: async (account) => onClock(() => ledger.balance({ ...setting, ...fieldsOf(account) })),
+    act(account, amount) {
+      const fields = { amount, ...fieldsOf(account) };
+      return ledger.act === undefined ? { ...sample, ...fields } : ledger.act(fields);
+    },
   };
 }
 

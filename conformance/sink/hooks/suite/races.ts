@@ -65,6 +65,7 @@ async function meetAtMoments(trial: HooksTrial): Promise<void> {
   for (const [first, second] of BOTH_ORDERS)
     for (const [ms, plan] of await meetingsOf(trial, first)) {
       const order = trial.driver.order();
+      await trial.driver.prepare();
       const open = trial.driver.ask(first, order, plan);
       if (ms > 0) await sleep(ms);
       await expectNoHold(trial, order, await Promise.all([open, trial.driver.ask(second, order)]));
@@ -73,7 +74,8 @@ async function meetAtMoments(trial: HooksTrial): Promise<void> {
 
 /** The moments of time are no mere fallback: while the only thread of a program is stopped at a change, no second call can run. */
 export async function releaseMeetsReserve(trial: HooksTrial): Promise<void> {
-  await meetAtMoments(trial);
+  /** There the stops at statements find the same without luck. */
+  if (trial.callsProvider || !trial.driver.rig.sharesDatabase) await meetAtMoments(trial);
   if (!trial.callsProvider) {
     const breakpoints = await Breakpoints.open(trial);
     await meetAtChanges(trial, breakpoints);

@@ -5,6 +5,8 @@ import { type Called, type History, isClear } from './history.ts';
 export const TIMEOUT_MS = 10_000;
 /** Between the tries for a definite response. They double, and add up to three seconds. */
 export const PAUSES_MS: readonly number[] = [25, 50, 100, 200, 400, 800, 1_600];
+/** A balance may follow its records so much later. */
+export const SETTLING_MS = 3_000;
 export const MAX_TRYING_MS: number = 3 * TIMEOUT_MS;
 /** A circuit breaker may open after so many failed calls, and stay open for a minute. */
 const BREAKER_FAILURES = 3;

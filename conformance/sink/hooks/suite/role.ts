@@ -7,6 +7,7 @@ import type { Target } from '../../../../harness/process/targets/target.ts';
 import { defineRole } from '../../../../harness/role.ts';
 import { withSharedState } from '../../../../harness/runner/named-target.ts';
 import { ANY_TARGET } from '../../../../harness/runner/role-options.ts';
+import type { Check } from '../../../../harness/trial.ts';
 import type { CreateHooks } from '../../../../kit/hooks/instance.ts';
 import { canReserve, isFile, sourceOf, urlOf } from '../../../../kit/hooks/open.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
@@ -14,10 +15,11 @@ import { REQUIREMENTS } from '../../requirements.ts';
 import { HOOKS_FILE, type Source } from '../file.ts';
 import { boundText } from './binding-text.ts';
 import { HOOKS_CASES, NEEDS } from './cases.ts';
-import { SharedServer } from './database-server.ts';
 import { SIGHTS, type Sight } from './history.ts';
 import { HOOK_RULES } from './judge.ts';
 import { KIT_GENERATOR } from './kit-run.ts';
+import { withOptions } from './options.ts';
+import { WITHOUT_TIME } from './time/time-cases.ts';
 import { type HooksTarget, HooksTrial } from './trial.ts';
 
 const FORMS = 'write hooks:COMMAND, hooks:stdio:COMMAND, hooks:http://…, hooks:module:FILE or hooks:FILE.json';
@@ -39,20 +41,21 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
   const { spec, own, provided } = file ?? {};
   const without = [...(spec?.without ?? []), ...(provided?.without ?? [])];
   const invariants = (spec?.always ?? []).map((each) => `always ${each.name}`);
-  const audits = Object.values(spec?.written?.always ?? {}).map(({ run }) => run);
+  const audits = [...Object.values(spec?.written?.always ?? {}), spec?.ledger?.open, spec?.ledger?.balance].map(
+    (each) => each?.run,
+  );
   const [database] = spec === undefined ? [] : databasesOf(spec);
+  const parts = { provider: provided, list: own, ledger: spec?.ledger, database };
+  const means = Object.entries(parts).flatMap(([part, value]) => (value === undefined ? [] : part));
   const commands = [spec?.run?.replace(/^stdio:/, ''), spec?.server?.run, url, spec?.setup, database?.setup, ...audits];
-  const databases = database && new SharedServer(database);
   return parsed({
     ...COMMON,
     name,
     source,
-    databases,
-    ...(databases && { end: () => databases.end() }),
     written: spec?.written,
     commands: file?.urlIn === undefined ? commands.filter((each) => each !== undefined) : [],
     ...(file && {
-      effort: { without, with: [...(provided ? ['provider'] : []), ...(own ? ['list'] : []), ...invariants] },
+      effort: { without, with: [...means, ...invariants] },
     }),
     cannotCrash: url === undefined ? null : 'the hooks run already, so they cannot be killed: give their command',
     runsInHarness: where.startsWith('module:'),
@@ -72,7 +75,6 @@ function givenTarget(name: string, value: object): Parsed<Target> {
     ...COMMON,
     name,
     source: { where: 'createHooks', isPostOnly: false },
-    databases: undefined,
     create: value as CreateHooks,
     cannotCrash: null,
     runsInHarness: true,
@@ -91,16 +93,21 @@ const SEEN: Readonly<Record<Sight, string>> = {
 const UNSEEN: Readonly<Record<Sight, string>> = {
   'test provider': 'what your real provider does with keys, expiry and late requests. The test provider took its place',
   mock: 'when the holds of your real provider expire, and without a preset whether it forgets keys. A mock took its place',
-  list: 'faults behind the hooks, and when holds expire: only their own "list" was read',
+  list: 'faults at a provider behind the hooks: only their own "list" was read',
   answers:
-    'the books, and so a second effect: only return values were checked. An effects file with "list" shows the books',
+    'the books, and so a second effect: only return values were checked. A `ledger`, or "list" in a file, shows the books',
 };
+
+const NO_MONEY =
+  'balances that the hooks keep: none was checked, so a double debit would pass there. The option `ledger` checks the money';
+
+const isWrongBalance = ({ reason }: Check): boolean => reason?.code === 'hooks/wrong-balance';
 
 const [PLAIN] = HOOKS_CASES;
 
 export const HOOKS = defineRole({
   name: 'hooks',
-  suite: '0.5',
+  suite: '0.6',
   cases: HOOKS_CASES,
   requirements: REQUIREMENTS,
   rules: HOOK_RULES,
@@ -111,8 +118,11 @@ export const HOOKS = defineRole({
   generator: KIT_GENERATOR,
   own: (name) => targetOf(name, sourceOf(name)),
   given: givenTarget,
-  onlyFor({ needs }) {
+  withExtras: (target, extras) => withOptions(target as HooksTarget, extras),
+  onlyFor({ needs }, { database, ledger }) {
     if (needs.includes('reverse')) return 'hooks with reverse';
+    if (needs.includes('database') && database === undefined) return 'hooks with a `database`';
+    if (needs.includes('ledger') && ledger === undefined) return 'hooks with a `ledger`';
     return needs.includes('provider') || needs.includes('acts')
       ? 'hooks whose provider or books the test sees'
       : undefined;
@@ -140,13 +150,16 @@ export const HOOKS = defineRole({
   learnt: z.strictObject({
     sight: z.enum(SIGHTS).nullable().default(null),
     canReserve: z.boolean().default(false),
+    hasLedger: z.boolean().default(false),
     unseen: z.array(z.string()).readonly().default([]),
   }),
-  open: (options, learnt, each) => new HooksTrial(options, learnt.sight, each?.needs.includes('provider')),
+  open: (options, learnt, each) => new HooksTrial(options, learnt.sight, each),
   notApplicable: ({ needs }, trial) => needs.map((each) => NEEDS[each](trial)).find((why) => why !== null) ?? null,
   async play(each, trial) {
-    await trial.unlessMute(each.run(trial)).finally(() => {
-      if (each === PLAIN && trial.failures.length > 0) trial.hopeless = `repair ${each.id} first`;
+    await trial.unlessMute(each.run(trial).then(() => trial.money.compareAll())).finally(() => {
+      /** A baseline may accept what `always` finds, and then needs the verdicts of the other cases. */
+      const isOnlyInvariant = trial.driver.accounts === undefined && trial.failures.every(isWrongBalance);
+      if (each === PLAIN && trial.failures.length > 0 && !isOnlyInvariant) trial.hopeless = `repair ${each.id} first`;
     });
   },
   async doctor(trial, note) {
@@ -160,13 +173,21 @@ export const HOOKS = defineRole({
     const checks = trial.checks.filter(({ ok, saw }) => !(ok && / answers (unknown|not now)$/.test(saw)));
     for (const { clause, ok, saw } of checks) note(clause, ok, saw, fix);
   },
-  learn: ({ driver: { sight }, canReserve, unseen }) => ({ sight, canReserve, unseen: [...unseen] }),
-  summary: ({ sight, canReserve, unseen }, { judged }) => ({
+  learn: ({ driver: { sight, accounts }, canReserve, unseen }) => ({
+    sight,
+    canReserve,
+    hasLedger: accounts !== undefined,
+    unseen: [...unseen],
+  }),
+  summary: ({ sight, canReserve, hasLedger, unseen }, { judged }) => ({
     profile: sight === null ? null : canReserve ? 'strict' : 'mitigation',
     limitations: [
-      ...(sight === null ? [] : [UNSEEN[sight]]),
+      ...(sight === null || (sight === 'answers' && hasLedger) ? [] : [UNSEEN[sight]]),
       'the hooks without the sink kit or the sidecar, which runs the protocol for them',
-      ...(judged.includes('hooks-balance') ? [] : ['balances that the hooks keep']),
+      ...(hasLedger || judged.includes('hooks-balance') ? [] : [NO_MONEY]),
+      ...(judged.includes('hooks-time') || unseen.some((line) => line.startsWith(WITHOUT_TIME))
+        ? []
+        : [`${WITHOUT_TIME}: the case hooks-time has moved no clock`]),
       ...[...unseen].sort(),
       ...(judged.includes('hooks-reverse') ? [] : ['compensations by the hook reverse']),
       WITHOUT_POWER_LOSS,

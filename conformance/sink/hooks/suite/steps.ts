@@ -23,6 +23,7 @@ export async function ended(trial: HooksTrial, order: Order, hook: 'post' | 'rel
   if (order.phase !== (hook === 'post' ? 'posted' : 'released')) await trial.finish(hook, order);
   await trial.driver.provider.deliverLate();
   await trial.review(order);
+  await trial.money.afterCalls();
   return order;
 }
 

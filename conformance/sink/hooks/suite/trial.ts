@@ -1,8 +1,10 @@
 /** One case against a vendor's hooks. It lets the driver call them as the kit would, and makes checks of what `judge.ts` finds. */
+
+import { isDeepStrictEqual } from 'node:util';
 import type { Target } from '../../../../harness/process/targets/target.ts';
 import { type Identity, Trial, type TrialOptions } from '../../../../harness/trial.ts';
 import { preciseTime, sleep } from '../../../../io/clock.ts';
-import { NotApplicable, Unanswered } from '../../../../io/could-not-run.ts';
+import { CannotStart, NotApplicable, Unanswered } from '../../../../io/could-not-run.ts';
 import { type HookName, hookFor, type Outcome } from '../../../../kit/sink/hooks.ts';
 import type { ScheduleStep } from '../../../../properties/results/result.ts';
 import type { Timeline } from '../../../../properties/results/timeline.ts';
@@ -31,21 +33,36 @@ import {
   type Suspect,
 } from './judge.ts';
 import { isRefusalOfNewOrder, lackOfFunds } from './lack-of-funds.ts';
+import { BROKEN_BEFORE, MoneyComparison } from './money/comparison.ts';
 import { eventsShowing, scheduleOf, timelineOf } from './narration.ts';
 import { MAX_TRYING_MS, mayBeRecovering, PAUSES_MS } from './retries.ts';
 import type { Hooked } from './rig.ts';
+import { whyTimeStands } from './time/hooks-clock.ts';
 
 export type HooksTarget = Target & Hooked;
 
 export interface Learnt {
   readonly sight: Sight | null;
   readonly canReserve: boolean;
+  readonly hasLedger: boolean;
   /** What the cases could not look for, as lines under `Not tested`. */
   readonly unseen: readonly string[];
 }
 
 export const NO_PROVIDER = 'only for hooks that call a provider which the harness mocks';
-const STATEMENT_FAULTS = 'errors and lost replies at the statements of the hooks. `finality test effects` injects them';
+export const NO_DATABASE = 'only for hooks with a `database`';
+export const NO_LEDGER = 'only for hooks with a `ledger`';
+
+/** What a trial must know of its case before the hooks start. */
+export interface Demands {
+  readonly needs: readonly string[];
+  readonly skipsTime?: boolean;
+}
+
+type Call = readonly [HookName, Order, (Plan | undefined)?];
+
+const withStop = (breach: Breach, order: Order | undefined): Breach =>
+  order?.stop === undefined ? breach : { ...breach, saw: `${order.stop}. ${breach.saw}` };
 
 export class HooksTrial extends Trial {
   /** Baselines know hooks by this name. */
@@ -54,22 +71,34 @@ export class HooksTrial extends Trial {
   readonly driver: HooksDriver;
   /** See `Learnt.unseen`. */
   readonly unseen = new Set<string>();
-  private readonly needsProvider: boolean;
+  readonly money: MoneyComparison;
+  private readonly needs: Demands['needs'];
   private readonly zero = preciseTime();
   private suspect: Suspect | undefined;
 
-  constructor(options: TrialOptions, sight: Sight | null, needsProvider = false) {
+  constructor(options: TrialOptions, sight: Sight | null, { needs, skipsTime = false }: Demands = { needs: [] }) {
     super(options);
-    this.driver = new HooksDriver(options.target as HooksTarget, { ...options, name: this.name }, sight);
-    this.needsProvider = needsProvider;
+    const hasClock = skipsTime && whyTimeStands(options, sight) === undefined;
+    this.driver = new HooksDriver(options.target as HooksTarget, { ...options, name: this.name }, sight, hasClock);
+    this.money = new MoneyComparison(this.driver, (breach, order) => this.fail(withStop(breach, order)));
+    this.needs = needs;
   }
 
-  /** Half of the cases need a provider, so hooks that are known to have none are not even started for them. */
+  /** Most cases need something that many hooks lack, and those are not even started for them. */
   async start(): Promise<void> {
-    const { driver } = this;
-    if (this.needsProvider && driver.sight !== null && !driver.callsProvider) throw new NotApplicable(NO_PROVIDER);
-    await this.unlessMute(driver.start());
-    if (driver.rig.database !== undefined) this.unseen.add(STATEMENT_FAULTS);
+    const { driver, needs } = this;
+    const hasStartedBefore = driver.sight !== null;
+    const { database, ledger = this.source.file?.spec.ledger } = this.options.target as HooksTarget;
+    if (hasStartedBefore && needs.includes('provider') && !driver.callsProvider) throw new NotApplicable(NO_PROVIDER);
+    if (hasStartedBefore && needs.includes('database') && database === undefined) throw new NotApplicable(NO_DATABASE);
+    if (hasStartedBefore && needs.includes('ledger') && ledger === undefined) throw new NotApplicable(NO_LEDGER);
+    await driver.start().catch((error: unknown) => {
+      const isDueToClock = hasStartedBefore && error instanceof CannotStart && driver.rig.clock?.variables.LD_PRELOAD;
+      throw isDueToClock ? new NotApplicable(`the hooks do not start on the harness's clock: ${error.message}`) : error;
+    });
+    await this.money.begin();
+    if (this.money.wasBrokenBefore) this.unseen.add(BROKEN_BEFORE);
+    driver.sight ??= await this.unlessMute(driver.findSight());
   }
 
   /** A command that answers no call at all would fail every further case in the same slow way. */
@@ -93,12 +122,16 @@ export class HooksTrial extends Trial {
     return last && nameOf(last);
   }
 
-  /** Calls at the same time. Each response is judged by what the books hold when it is given. */
-  async together(calls: readonly (readonly [HookName, Order, (Plan | undefined)?])[]): Promise<readonly Answered[]> {
+  /**
+   * Calls at the same time. Each response is judged by what the books hold when it is given. `send` makes the calls in a way of its
+   * own, and the books are then read after the last response.
+   */
+  async together(calls: readonly Call[], send?: () => Promise<readonly Answered[]>): Promise<readonly Answered[]> {
     const { driver } = this;
     const before = await Promise.all(calls.map(([, order]) => this.review(order)));
+    const withCount = async (called: Answered) => ({ called, after: await driver.count(called.order) });
     const answered = await Promise.all(
-      calls.map(async (each) => ({ called: await driver.ask(...each), after: await driver.count(each[1]) })),
+      send === undefined ? calls.map((each) => driver.ask(...each).then(withCount)) : (await send()).map(withCount),
     );
     const all = answered.map(({ called }) => called);
     if (driver.provider.isAmbiguous) throw new NotApplicable('its requests do not say which key they are for');
@@ -109,6 +142,7 @@ export class HooksTrial extends Trial {
       const overlaps = all.some((other) => other !== called && other.order === called.order);
       if (!overlaps || called.outcome !== 'not now') this.judge(called, before[index] as Count, after);
     }
+    await this.money.afterCalls();
     return all;
   }
 
@@ -149,7 +183,11 @@ export class HooksTrial extends Trial {
   /** A violation ends the case, by a failed check and an exception. `failed`: the call or the order at which it was seen. */
   report(found: Breach | undefined, failed?: Called | Order, mayBeLate = false): void {
     if (found === undefined) return;
-    const breach = attributed(found, failed !== undefined && 'order' in failed ? failed.order : failed, this.suspect);
+    const order = failed !== undefined && 'order' in failed ? failed.order : failed;
+    this.fail(withStop(attributed(found, order, this.suspect), order), failed, mayBeLate);
+  }
+
+  private fail(breach: Breach, failed?: Called | Order, mayBeLate = false): never {
     const { hook, saw } = breach;
     const events = eventsShowing(this.driver.history, hook, failed);
     this.check({
@@ -174,12 +212,20 @@ export class HooksTrial extends Trial {
     if (after.isInferred === true) this.report(judgeReference(called, history), called);
   }
 
-  /** No books show whether a refusal is true. It may be, if an order that has nothing to do with the case is refused too. */
+  /**
+   * No books show whether a refusal is true. It may be, if another key is refused too. That has the same act, since earlier runs may
+   * have emptied its account, unless the case has used the act twice: the hooks may take one order for the other.
+   */
   private async endIfFundsAreUsedUp(refused: Answered): Promise<void> {
     const { driver } = this;
-    const accepted = driver.history.orders.filter(({ phase }) => phase === 'held' || phase === 'posted').length;
-    const { outcome } = await driver.aside(() => driver.ask(refused.hook, driver.order({})));
-    if (outcome === 'refused') throw lackOfFunds(refused, accepted);
+    const { orders } = driver.history;
+    const { act } = refused.order.call;
+    const accepted = orders.filter(({ phase }) => phase === 'held' || phase === 'posted').length;
+    const isActUnique = orders.filter(({ call }) => isDeepStrictEqual(call.act, act)).length === 1;
+    const hasLedger = driver.accounts !== undefined;
+    const control = driver.order(isActUnique && !hasLedger ? { act } : {});
+    const { outcome } = await driver.aside(() => driver.ask(refused.hook, control));
+    if (outcome === 'refused') throw lackOfFunds(refused, accepted, hasLedger);
   }
 
   override interruption = () => (this.driver.isInCall ? () => void this.driver.kill() : undefined);
@@ -199,6 +245,6 @@ export class HooksTrial extends Trial {
 
   async end(): Promise<void> {
     const [{ spare }, { rig }] = [this.options, this.driver];
-    await (spare !== undefined && this.failures.length === 0 ? spare.leave(rig) : rig.end());
+    await (spare !== undefined && rig.isReusable && this.failures.length === 0 ? spare.leave(rig) : rig.end());
   }
 }

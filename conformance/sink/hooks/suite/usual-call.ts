@@ -27,6 +27,7 @@ export async function measured(call: () => Promise<unknown>, breakpoints?: Break
 export async function usualCall(trial: HooksTrial, hook: Write, breakpoints?: Breakpoints): Promise<UsualCall> {
   const once = async (): Promise<UsualCall> => {
     const order = await readyFor(trial, hook);
+    await trial.driver.prepare();
     const call = await measured(() => trial.driver.ask(hook, order), breakpoints);
     await ended(trial, order, hook === 'post' ? hook : 'release');
     return call;

@@ -1,6 +1,7 @@
 /** What shows the writes of hooks, and can stop a call just before one: the changes of their files, or their statements. */
 import { isBusy } from '../../../../io/launch/tree.ts';
 import type { ChangeWatch } from '../../../../io/power/change-watch.ts';
+import { untilIdle } from './idle.ts';
 
 export interface Change {
   /** It only goes on with the change before it, as a further write to one file or in one transaction does. */
@@ -11,8 +12,8 @@ export interface Change {
 export interface Stop {
   /** For a report, after the number of the change: `of journal`, or the statement. */
   readonly subject: string;
-  /** Whether something is at work on behalf of another call. */
-  isOtherWorkGoingOn(): boolean | Promise<boolean>;
+  /** Resolves once the other calls are blocked, or once `isOver` says so. */
+  untilOthersWait(isOver: () => boolean): Promise<void>;
   resume(): void;
   /** The hooks were killed, so the change must never take place. */
   drop(): void;
@@ -28,6 +29,9 @@ export interface Watch {
   readonly whyNoChanges: string;
 }
 
+/** A second call counts as blocked once all threads were found asleep so often. That outlasts a short pause in its work. */
+const BLOCKED_LOOKS = 10;
+
 export const fileWatch = (files: ChangeWatch): Watch => ({
   during: (work) => files.during(work),
   async holdBefore(nth, work) {
@@ -37,7 +41,7 @@ export const fileWatch = (files: ChangeWatch): Watch => ({
     /** A system call ends with its process, so there is nothing to drop. */
     return {
       subject: `of ${change.path}`,
-      isOtherWorkGoingOn: () => isBusy(change.supervisor),
+      untilOthersWait: (isOver) => untilIdle(BLOCKED_LOOKS, () => isBusy(change.supervisor), isOver),
       resume,
       drop: () => {},
     };

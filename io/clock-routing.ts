@@ -1,12 +1,11 @@
 /**
- * Gives the code of each party its own fake clock, and leaves the real one to everything else. The harness and several parties share
- * one process, so the globals cannot simply be replaced by one fake clock.
+ * Gives a user's code a clock of its own, and leaves the real one to everything else. The harness, a test runner and several parties
+ * or hooks share one process, so the globals cannot simply be replaced by one fake clock.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
-import type { Clock } from '@sinonjs/fake-timers';
 
 type Callable = (...args: never[]) => unknown;
 
@@ -23,14 +22,33 @@ const TIMER_FUNCTIONS = [
   'clearImmediate',
 ] as const;
 
-const running = new AsyncLocalStorage<Clock>();
+/** What takes the place of the global functions. A clock of `@sinonjs/fake-timers` is one. */
+export interface RoutedClock {
+  readonly now: number;
+  readonly performance: { now(): number };
+  readonly hrtime: Callable;
+  setTimeout(callback: () => void, ms: number): unknown;
+  setInterval(callback: () => void, ms: number): unknown;
+  setImmediate(callback: () => void): unknown;
+  clearTimeout(timer: unknown): void;
+  clearInterval(timer: unknown): void;
+  clearImmediate(timer: unknown): void;
+}
+
+const running = new AsyncLocalStorage<RoutedClock | undefined>();
 const routers = new WeakSet<object>();
+/** Each puts back what one router has replaced. */
+const restorers: (() => void)[] = [];
+let users = 0;
 
-/** All that `work` does, also later in its callbacks and promises, uses this clock. */
-export const onClock = <Result>(clock: Clock, work: () => Result): Result => running.run(clock, work);
+/** All that `work` does, also later in its callbacks and promises, uses this clock, or without one the real clock. */
+export const onClock = <Result>(clock: RoutedClock | undefined, work: () => Result): Result => running.run(clock, work);
 
-/** It can be called again, and then mends what others have replaced since. */
-export function routeClocks(): void {
+/**
+ * It can be called again, and then mends what others have replaced since. The globals are put back once every caller has called the
+ * function that it got.
+ */
+export function routeClocks(): () => void {
   for (const owner of [globalThis, timers])
     for (const name of TIMER_FUNCTIONS) route(owner, name, (clock) => clock[name]);
   route(promises, 'setTimeout', sleepOn);
@@ -49,13 +67,27 @@ export function routeClocks(): void {
   route(process.hrtime, 'bigint', (clock) => Reflect.get(clock.hrtime, 'bigint'));
   routeDate();
   syncBuiltinESMExports();
+  users++;
+  return () => {
+    if (--users > 0) return;
+    for (const restore of restorers.splice(0).reverse()) restore();
+    syncBuiltinESMExports();
+    running.disable();
+  };
+}
+
+function replace(owner: object, name: string, router: object): void {
+  const real: unknown = Reflect.get(owner, name);
+  routers.add(router);
+  Reflect.set(owner, name, router);
+  restorers.push(() => Reflect.get(owner, name) === router && Reflect.set(owner, name, real));
 }
 
 /** The harness clears such timers on a party's clock when it handles a stray error of that party. A fake timer is a plain object. */
 const isRealTimer = (timer: unknown): boolean =>
   typeof timer === 'object' && timer !== null && Object.getPrototypeOf(timer) !== Object.prototype;
 
-function route(owner: object, name: string, fakeOn: (clock: Clock) => Callable): void {
+function route(owner: object, name: string, fakeOn: (clock: RoutedClock) => Callable): void {
   const real: Callable = Reflect.get(owner, name);
   if (routers.has(real)) return;
   const router = new Proxy(real, {
@@ -65,8 +97,7 @@ function route(owner: object, name: string, fakeOn: (clock: Clock) => Callable):
       return Reflect.apply(isReal ? target : fakeOn(clock), self, args);
     },
   });
-  routers.add(router);
-  Reflect.set(owner, name, router);
+  replace(owner, name, router);
 }
 
 /** `new Date()` and `Date()` do not call `Date.now`. */
@@ -76,10 +107,9 @@ function routeDate(): void {
     construct: (real, args, subclass) => Reflect.construct(real, args.length === 0 ? [real.now()] : args, subclass),
     apply: (real) => new real(real.now()).toString(),
   });
-  routers.add(router);
-  globalThis.Date = router;
+  replace(globalThis, 'Date', router);
   /** Code that copies data often asks whether `value.constructor === Date`. */
-  Date.prototype.constructor = router;
+  replace(Date.prototype, 'constructor', router);
 }
 
 function abortErrorOf(signal: AbortSignal | undefined): Error {
@@ -87,12 +117,12 @@ function abortErrorOf(signal: AbortSignal | undefined): Error {
   return Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
 }
 
-function nextTurnOn(clock: Clock): Callable {
+function nextTurnOn(clock: RoutedClock): Callable {
   return (value?: unknown) => new Promise((resolve) => clock.setImmediate(() => resolve(value)));
 }
 
 /** As in Node.js, the interval runs on while the loop over it is busy, and no tick is lost. */
-function ticksOn(clock: Clock): Callable {
+function ticksOn(clock: RoutedClock): Callable {
   return async function* (ms: number, value?: unknown, { signal }: Abortable = {}): AsyncGenerator<unknown> {
     let ticks = 0;
     let wake = (): void => {};
@@ -121,10 +151,13 @@ function ticksOn(clock: Clock): Callable {
   };
 }
 
-function sleepOn(clock: Clock): (ms: number, value?: unknown, options?: Abortable) => Promise<unknown> {
+function sleepOn(clock: RoutedClock): (ms: number, value?: unknown, options?: Abortable) => Promise<unknown> {
   return (ms, value, { signal } = {}) =>
     new Promise((resolve, reject) => {
-      const timer = clock.setTimeout(() => resolve(value), ms);
+      const timer = clock.setTimeout(() => {
+        signal?.removeEventListener('abort', abort);
+        resolve(value);
+      }, ms);
       const abort = (): void => {
         clock.clearTimeout(timer);
         reject(abortErrorOf(signal));
@@ -134,7 +167,7 @@ function sleepOn(clock: Clock): (ms: number, value?: unknown, options?: Abortabl
     });
 }
 
-function timeoutSignalOn(clock: Clock): Callable {
+function timeoutSignalOn(clock: RoutedClock): Callable {
   return (ms: number) => {
     const controller = new AbortController();
     const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');

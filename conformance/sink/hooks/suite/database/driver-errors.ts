@@ -1,0 +1,45 @@
+/**
+ * A driver whose connection breaks may throw where nobody catches it, which ends a process in production. If the harness has caused
+ * that for hooks in the test's own process, it counts as a kill of those hooks, and must not reach the test runner.
+ */
+
+type Emit = (event: string, ...values: unknown[]) => boolean;
+
+/** The hooks that have had a fault, each as the function that kills them. */
+const expecting = new Set<(error: unknown) => void>();
+let restoreEmit: (() => void) | undefined;
+
+/** It has a code, or was made in a package. A failed assertion may be that of a test which runs beside the suite. */
+function isOfDriver(error: unknown): boolean {
+  const { name, code, stack, matcherResult } = Object(error);
+  if (name === 'AssertionError' || matcherResult !== undefined) return false;
+  const [firstFrame = ''] = /^\s+at .*/m.exec(String(stack)) ?? [];
+  return code !== undefined || firstFrame.includes('node_modules');
+}
+
+/** Whether the error is dealt with. */
+export function takeDriverError(error: unknown): boolean {
+  if (expecting.size === 0 || ![error, Object(error).cause].some(isOfDriver)) return false;
+  for (const kill of expecting) kill(error);
+  return true;
+}
+
+/** A test runner listens for unhandled rejections itself, so they never become uncaught exceptions. */
+function interceptRejections(): () => void {
+  const emit = process.emit as Emit;
+  const intercepting: Emit = (event, ...values) =>
+    (event === 'unhandledRejection' && takeDriverError(values[0])) || emit.call(process, event, ...values);
+  Object.assign(process, { emit: intercepting });
+  return () => {
+    if (process.emit === intercepting) Object.assign(process, { emit });
+  };
+}
+
+/** Until the returned function is called, such errors go to `kill`. */
+export function expectDriverErrors(kill: (error: unknown) => void): () => void {
+  if (expecting.size === 0) restoreEmit = interceptRejections();
+  expecting.add(kill);
+  return () => {
+    if (expecting.delete(kill) && expecting.size === 0) restoreEmit?.();
+  };
+}

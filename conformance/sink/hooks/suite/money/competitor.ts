@@ -1,0 +1,11 @@
+/** An order that competes with another for the last funds of its account. */
+import type { HooksDriver } from '../driver.ts';
+import type { Order } from '../history.ts';
+
+/** The funds cover either order with room for a fee, but not both. So either may be refused. */
+export function competitorOf(driver: HooksDriver, order: Order): Order {
+  const charge = driver.accounts?.of(order);
+  const rival = driver.order({}, charge && { ...charge, amount: charge.account.funds - Math.ceil(charge.amount / 2) });
+  for (const each of [order, rival]) each.mayLackFunds = true;
+  return rival;
+}
