@@ -4,10 +4,11 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { npm } from './installed.ts';
 import { blocksOf, missingFrom, runBlocks } from './page-commands.ts';
+import { Postgres, serverFolder } from './runs/queue/postgres.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const home = mkdtempSync(join(tmpdir(), 'finality-guide-'));
@@ -59,28 +60,33 @@ function action(filter = '') {
 /** A bug for the tests after the page's own commands. */
 const REFUSE_A_REPEATED_POST = `sed -i "/^    post: atomic/a if (holdOf(key)?.state === 'posted') return 'refused';" hooks.ts`;
 
-test('its commands print what it shows', () => {
-  const withRegistry = { NODE_EXTRA_CA_CERTS: env.CERTIFICATES_FOR_NPM, ...env };
-  const ran = [
-    ...runBlocks(blocks.slice(0, 1), undefined, { path: project, env: withRegistry }).ran,
-    ...runBlocks(blocks.slice(1), undefined, { path: project, env }).ran,
-  ];
-  expect(ran).toHaveLength(6);
+test('its commands print what it shows', async () => {
+  const postgres = await Postgres.start(serverFolder() ?? expect.unreachable('PostgreSQL is not installed'));
+  onTestFinished(() => postgres.stop());
+  const withServers = {
+    NODE_EXTRA_CA_CERTS: env.CERTIFICATES_FOR_NPM,
+    ...env,
+    DATABASE_URL: await postgres.create('wallet'),
+  };
+  const { ran } = runBlocks(blocks, undefined, { path: project, env: withServers });
+  expect(ran).toHaveLength(8);
   for (const { commands, code, output, shown } of ran)
     expect([code, missingFrom({ output, shown })], `${commands}\n${output}`).toEqual([0, []]);
 });
 
 test('its files pass tsc --strict', () => {
+  /** The tests below have no server. */
+  onTestFinished(() => rmSync(join(project, 'wallet.test.ts')));
   const flags = `--strict --noEmit --skipLibCheck --module preserve --types node --typeRoots '${root}node_modules/@types'`;
   expect(shell(`'${root}node_modules/.bin/tsc' ${flags} *.ts`)).toEqual({ code: 0, out: '' });
 });
 
 test('node:test runs the same hooks', () => {
   shell(REFUSE_A_REPEATED_POST);
-  const text = readFileSync(join(project, 'regression.test.ts'), 'utf8')
-    .replace("'vitest'", "'node:test'")
-    .replace(/import \{ createHooks.*/, "const createHooks = 'hooks:module:hooks.ts';")
-    .replace("'hooks-overtaking'", "$&, 'hooks-repeats', 'hooks-reverse'");
+  const text = `import { describe, it } from 'node:test';
+    import { describeConformance } from 'composite-finality';
+    const cases = ['hooks-overtaking', 'hooks-repeats', 'hooks-reverse'];
+    describeConformance('hooks', 'hooks:module:hooks.ts', { describe, it, cases });`;
   writeFileSync(join(project, 'suite.mjs'), text);
   expect(shell('node --test --test-reporter=tap suite.mjs').out).toMatch(
     /A repeated post.*# pass 2\n# fail 1\n.*# skipped 1/s,
@@ -104,7 +110,7 @@ test('the action is red for a suite that was filtered', () => {
 });
 
 test('the action is red for a new bug, and its summary begins with an explanation', () => {
-  shell("sed -i '/if (!hold) run/d' hooks.ts; rm regression.test.ts");
+  shell("sed -i '/if (!hold) run/d' hooks.ts");
   const { code, out, summary } = action();
   expect(code, out).toBe(1);
   expect(out).not.toContain('a line of run failed');

@@ -1,9 +1,10 @@
-# The same service for `finality test sink hooks:`, which takes only files of version 1 or 2.
+# The same service for `finality test sink hooks:`.
 format: composite-finality/effects
-version: 2
-serve: { run: node stock.mjs, port: "env:PORT" }
+version: 3
 passEnv: [BUG]
-database: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f schema.sql {database.url}" }
+services:
+  stock: { run: node stock.mjs, port: "env:PORT" }
+  database: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f schema.sql {database.url}" }
 effects:
   stock:
     prepare: { call: POST /try, body: { xid: "{order}", amount: 60 } }

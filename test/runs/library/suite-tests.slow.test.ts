@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { referenceSink } from '../../../conformance/sink/builtin.ts';
 import { type CreateHooks, type DescribeOptions, describeConformance, runConformance } from '../../../index.ts';
 import { folder } from '../../bin/folder.ts';
+import { ledger, wallet } from '../../conformance/sink/hooks/file-wallet.ts';
 import { cards, leavesNoMark, refusesARepeat } from '../../conformance/sink/hooks/gift-cards.ts';
 import { fullTest } from '../../level.ts';
 
@@ -118,7 +119,7 @@ fullTest('a baseline accepts a bug that a case and the search find, and refuses 
     rmSync('.finality', { recursive: true, force: true });
     return shown(hooks, STORED);
   };
-  expect((await anew(cards())).skipped).toHaveLength(3);
+  expect((await anew(cards())).skipped).toHaveLength(6);
   gate('--write-policy', 'policy.json');
   await anew(cards(leavesNoMark));
   expect(judged().out.match(/is violated/g)).toHaveLength(1);
@@ -170,4 +171,30 @@ test('a baseline accepts neither another service, nor another bug in the same ch
     options,
   );
   expect(withBaseline()).toMatchObject({ code: 1, out: expect.stringContaining('the bug "post hooks/twice"') });
+});
+
+test('a baseline accepts its bug in a case that it does not name, and no other bug there', async () => {
+  const withBaseline = (...words: readonly string[]) => judged('--baseline', 'known.json', ...words);
+  await shown(cards(leavesNoMark), { ...STORED, cases: ['hooks-overtaking'] });
+  gate('--write-policy', 'policy.json');
+  withBaseline('--update-baseline', '--reason=later', '--owner=cards', '--expires=2099-01-01');
+  const cases = ['hooks-overtaking', 'hooks-overtaking-restart', 'hooks-repeats'];
+  for (const [hooks, code] of [
+    [cards(leavesNoMark), 0],
+    [cards(leavesNoMark, refusesARepeat), 1],
+  ] as const) {
+    rmSync('.finality', { recursive: true });
+    await shown(hooks, { ...STORED, cases });
+    expect(withBaseline()).toMatchObject({ code });
+  }
+});
+
+test('a policy notices a suite that has lost its ledger and its invariant', async () => {
+  const options = { ...STORED, cases: ['hooks-plain'] };
+  await shown(wallet(), { ...options, ledger, always: () => true });
+  gate('--write-policy', 'policy.json');
+  rmSync('.finality', { recursive: true });
+  const { notes } = await shown(wallet(), options);
+  expect(notes.join()).toMatch(/Not tested: balances .* `ledger`/);
+  expect(judged()).toMatchObject({ code: 1, out: expect.stringMatching(/without\s+ledger,\s+always/) });
 });

@@ -123,7 +123,7 @@ async function settled(gauge: Gauge): Promise<string | undefined> {
 export async function balances(trial: HooksTrial): Promise<void> {
   const { canReserve, callsProvider, driver } = trial;
   const hasLedger = driver.accounts !== undefined;
-  const audit = hasLedger && trial.money.wasBrokenBefore ? undefined : driver.rig.audit;
+  const { audit } = driver.rig;
   const account = new Account(trial);
   const funds = audit === undefined && !hasLedger ? new Funds(trial, account) : undefined;
   /** Hooks that have answered have made their tables. */

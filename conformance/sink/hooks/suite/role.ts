@@ -20,7 +20,7 @@ import { HOOK_RULES } from './judge.ts';
 import { KIT_GENERATOR } from './kit-run.ts';
 import { withOptions } from './options.ts';
 import { WITHOUT_TIME } from './time/time-cases.ts';
-import { type HooksTarget, HooksTrial } from './trial.ts';
+import { type HooksTarget, HooksTrial, type Learnt } from './trial.ts';
 
 const FORMS = 'write hooks:COMMAND, hooks:stdio:COMMAND, hooks:http://…, hooks:module:FILE or hooks:FILE.json';
 
@@ -105,6 +105,24 @@ const isWrongBalance = ({ reason }: Check): boolean => reason?.code === 'hooks/w
 
 const [PLAIN] = HOOKS_CASES;
 
+/** A short report shows only the first lines, so those about money and clocks come early. */
+function limitationsOf(
+  { sight, hasLedger, unmovedClocks, unseen }: Learnt,
+  judged: readonly string[],
+): readonly string[] {
+  return [
+    ...(sight === null || (sight === 'answers' && hasLedger) ? [] : [UNSEEN[sight]]),
+    ...(hasLedger || judged.includes('hooks-balance') ? [] : [NO_MONEY]),
+    ...(unmovedClocks.length === 0
+      ? [`${WITHOUT_TIME}: no clock was moved. The case hooks-time does that for hooks with books of their own`]
+      : unmovedClocks),
+    'the hooks without the sink kit or the sidecar, which runs the protocol for them',
+    ...unseen.toSorted(),
+    ...(judged.includes('hooks-reverse') ? [] : ['compensations by the hook reverse']),
+    WITHOUT_POWER_LOSS,
+  ];
+}
+
 export const HOOKS = defineRole({
   name: 'hooks',
   suite: '0.6',
@@ -151,6 +169,7 @@ export const HOOKS = defineRole({
     sight: z.enum(SIGHTS).nullable().default(null),
     canReserve: z.boolean().default(false),
     hasLedger: z.boolean().default(false),
+    unmovedClocks: z.array(z.string()).readonly().default([]),
     unseen: z.array(z.string()).readonly().default([]),
   }),
   open: (options, learnt, each) => new HooksTrial(options, learnt.sight, each),
@@ -173,24 +192,15 @@ export const HOOKS = defineRole({
     const checks = trial.checks.filter(({ ok, saw }) => !(ok && / answers (unknown|not now)$/.test(saw)));
     for (const { clause, ok, saw } of checks) note(clause, ok, saw, fix);
   },
-  learn: ({ driver: { sight, accounts }, canReserve, unseen }) => ({
+  learn: ({ driver: { sight, accounts }, canReserve, unmovedClocks, unseen }) => ({
     sight,
     canReserve,
     hasLedger: accounts !== undefined,
+    unmovedClocks: [...unmovedClocks],
     unseen: [...unseen],
   }),
-  summary: ({ sight, canReserve, hasLedger, unseen }, { judged }) => ({
-    profile: sight === null ? null : canReserve ? 'strict' : 'mitigation',
-    limitations: [
-      ...(sight === null || (sight === 'answers' && hasLedger) ? [] : [UNSEEN[sight]]),
-      'the hooks without the sink kit or the sidecar, which runs the protocol for them',
-      ...(hasLedger || judged.includes('hooks-balance') ? [] : [NO_MONEY]),
-      ...(judged.includes('hooks-time') || unseen.some((line) => line.startsWith(WITHOUT_TIME))
-        ? []
-        : [`${WITHOUT_TIME}: the case hooks-time has moved no clock`]),
-      ...[...unseen].sort(),
-      ...(judged.includes('hooks-reverse') ? [] : ['compensations by the hook reverse']),
-      WITHOUT_POWER_LOSS,
-    ],
+  summary: (learnt, { judged }) => ({
+    profile: learnt.sight === null ? null : learnt.canReserve ? 'strict' : 'mitigation',
+    limitations: limitationsOf(learnt, judged),
   }),
 });

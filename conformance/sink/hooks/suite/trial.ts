@@ -47,6 +47,8 @@ export interface Learnt {
   readonly hasLedger: boolean;
   /** What the cases could not look for, as lines under `Not tested`. */
   readonly unseen: readonly string[];
+  /** The same for time. A case that has tried to skip some always leaves a line. */
+  readonly unmovedClocks: readonly string[];
 }
 
 export const NO_PROVIDER = 'only for hooks that call a provider which the harness mocks';
@@ -71,6 +73,7 @@ export class HooksTrial extends Trial {
   readonly driver: HooksDriver;
   /** See `Learnt.unseen`. */
   readonly unseen = new Set<string>();
+  readonly unmovedClocks = new Set<string>();
   readonly money: MoneyComparison;
   private readonly needs: Demands['needs'];
   private readonly zero = preciseTime();

@@ -33,7 +33,7 @@ export async function clockOrWhyNot(trial: HooksTrial): Promise<HooksClock | str
 }
 
 function withoutVerdict(trial: HooksTrial, why: string): NotApplicable {
-  trial.unseen.add(`${WITHOUT_TIME}: no time could be skipped, since ${why}`);
+  trial.unmovedClocks.add(`${WITHOUT_TIME}: no time could be skipped, since ${why}`);
   return new NotApplicable(`no time can be skipped, since ${why}`);
 }
 
@@ -59,7 +59,7 @@ async function skip(trial: HooksTrial, clock: HooksClock, end: number, text: str
   driver.note('timer', text);
   driver.rig.beforeFault();
   await clock.skipTo(end);
-  for (const line of clock.unmoved) trial.unseen.add(line);
+  for (const line of clock.unmoved) trial.unmovedClocks.add(line);
   if (clock.isSkewed && !(await driver.aside(() => worksDespiteSkew(trial))))
     throw withoutVerdict(trial, CLOCKS_DISAGREE);
 }

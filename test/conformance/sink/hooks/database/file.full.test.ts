@@ -1,8 +1,8 @@
 /** Hooks with a `database`: the harness starts it, and kills and overtakes their calls at its statements. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { HOOKS_FILE } from '../../../../conformance/sink/hooks/file.ts';
-import { CALL, opened } from './opened.ts';
-import { blamedIn, testFile } from './run.ts';
+import { HOOKS_FILE } from '../../../../../conformance/sink/hooks/file.ts';
+import { CALL, opened } from '../opened.ts';
+import { blamedIn, testFile } from '../run.ts';
 
 const HEAD = { format: 'composite-finality/effects', version: 2 };
 const [KILLS, RACES] = ['hooks-restart-between-tries', 'hooks-release-meets-reserve'];
@@ -17,10 +17,12 @@ const ledger = (kind: string, FAULT = ''): object => ({
 });
 
 describe.each(['postgres', 'mysql'])('on %s', (kind) => {
-  test('right hooks pass, and the report names the faults that their statements did not get', async () => {
-    const { exitCode, result, text } = await testFile(ledger(kind), { cases: ['hooks-plain', KILLS, RACES] });
+  test('right hooks pass, also with faults at their statements', async () => {
+    const { exitCode, result, text } = await testFile(ledger(kind), {
+      cases: ['hooks-plain', 'hooks-post-statements', KILLS, RACES],
+    });
     expect(exitCode, text).toBe(0);
-    expect(result.unseen).toContainEqual(expect.stringContaining('errors and lost replies at the statements'));
+    expect(text).toContain('4 passed');
     expect(result.unseen.join()).not.toContain('exactly between two writes');
   });
 
@@ -51,9 +53,13 @@ test('a setup that fails is quoted, and nothing is judged', async () => {
   ]);
 });
 
-test("the user's own server is refused", () => {
-  const file = { ...HEAD, ...ledger('postgres'), database: { kind: 'postgres', env: 'DB', server: 'env:MINE' } };
-  expect(HOOKS_FILE.read(file)).toMatchObject({ problems: [{ pointer: '/database/server' }] });
+test("a setup on the user's own server is refused", () => {
+  const file = {
+    ...HEAD,
+    ...ledger('postgres'),
+    database: { kind: 'postgres', env: 'DB', server: 'env:MINE', setup: 'migrate' },
+  };
+  expect(HOOKS_FILE.read(file)).toMatchObject({ problems: [{ pointer: '/database/setup' }] });
 });
 
 describe('in the sidecar', () => {

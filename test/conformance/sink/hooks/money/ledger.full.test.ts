@@ -1,0 +1,119 @@
+/** The money and the clock of hooks that keep a file, with and without a `ledger`. */
+import { join } from 'node:path';
+import { runSchedule } from 'composite-finality/fast-check';
+import { expect, test } from 'vitest';
+import { type CreateHooks, type Ledger, runConformance } from '../../../../../index.ts';
+import { booksIn, ledger, wallet } from '../file-wallet.ts';
+import { expectCaught, WALLET_BUGS } from '../ledger-bugs.ts';
+import { blamedIn, inFolder, PROGRAMS, testModule } from '../run.ts';
+
+async function tested(hooks: CreateHooks, id: string, options: object = {}) {
+  const { exitCode, result, text } = await runConformance('hooks', hooks, { cases: [`hooks-${id}`], ...options });
+  return { exitCode, blamed: blamedIn(result), text: text.replace(/\s+/g, ' ') };
+}
+const saying = (exitCode: number, part: string) => ({ exitCode, text: expect.stringContaining(part) });
+const moduleOf = (trait: string) => `import { wallet } from '${join(PROGRAMS, '../file-wallet.ts')}';
+  export const createHooks = wallet('${trait}');`;
+
+test.concurrent.each(Object.entries(WALLET_BUGS))('%s', (name, bug) =>
+  expectCaught(bug, (cases) => runConformance('hooks', wallet(name), { ledger, cases })),
+);
+
+test('a right wallet with a fee, a limit, an expiry and acts of its own passes', async () => {
+  const own: Ledger = {
+    ...ledger,
+    act: ({ account, amount }) => ({ sku: account, quantity: amount }),
+    balance(fields) {
+      const holds = Object.values(booksIn(fields.dataDir).holds);
+      const payments = holds.filter(({ account, state }) => account === fields.account && state === 'posted');
+      return { free: ledger.balance(fields).free + 30 * payments.length };
+    },
+  };
+  const { text } = await runConformance('hooks', wallet('fee', 'limit', 'stock'), { ledger: own });
+  expect(text).toContain('held: 18 passed');
+});
+
+test.concurrent.each([
+  ['', []],
+  ['gives nothing back', ['release hooks/wrong-balance']],
+])('a balance that lags gives the same verdict on the wallet "%s"', async (trait, blamed) => {
+  const replica = new Map<string, number>();
+  const balance: Ledger['balance'] = (fields) => {
+    const { free } = ledger.balance(fields);
+    setTimeout(() => replica.set(fields.account, free), 200);
+    return { free: replica.get(fields.account) ?? null };
+  };
+  expect(await tested(wallet(trait), 'plain', { ledger: { ...ledger, balance } })).toMatchObject({
+    exitCode: blamed.length,
+    blamed,
+  });
+});
+
+test.concurrent.each([
+  [{ open: () => {} }, 2, 'a new account has free 0. Expected free 1000000'],
+  [{ balance: () => Promise.reject(new Error('no table')) }, 3, '`ledger.balance` failed: "no table"'],
+  [{ act: async () => ({}) }, 3, 'not in a promise'],
+])('a mistake in the ledger blames no hook (%#)', async (mistake, exitCode, why) => {
+  expect(await tested(wallet(), 'plain', { ledger: { ...ledger, ...mistake } })).toMatchObject(saying(exitCode, why));
+});
+
+test.concurrent.each([
+  ['sweeper', 'time', 1, 'After a wait, post(key-3) returned "refused"'],
+  ['purges released', 'time', 1, 'has forgotten a key after a day'],
+  ['gives back twice', 'balance', 1, 'the hook release leaves a wrong balance'],
+  ['gives nothing back', 'balance', 2, 'A `ledger` can tell'],
+  ['stock', 'plain', 2, '`act` in the option `ledger`'],
+  ['', 'time', 0, 'timers that the hooks start outside createHooks'],
+])('without a ledger, the wallet "%s" in the case %s exits with %i', async (trait, id, exitCode, part) => {
+  expect(await tested(wallet(trait), id)).toMatchObject(saying(exitCode, part));
+});
+
+test('no time is skipped for books that others may use', async () => {
+  const { text, blamed } = await inFolder((dataDir) =>
+    tested((setting) => wallet('sweeper')({ ...setting, dataDir }), 'time'),
+  );
+  expect([blamed, text]).toEqual([[], expect.stringContaining('no time could be skipped, since the books are not in')]);
+});
+
+test('a repeating timer fires a bounded number of times', async () => {
+  let [last, early] = [Number.POSITIVE_INFINITY, 0];
+  const ticking: CreateHooks = async (setting) => {
+    const hooks = await wallet()(setting);
+    const timer = setInterval(() => {
+      [last, early] = [Date.now(), early + 1];
+    }, 1_000);
+    return { ...hooks, close: () => [clearInterval(timer), hooks.close?.()] };
+  };
+  expect(await tested(ticking, 'time')).toMatchObject({ exitCode: 0 });
+  expect(last - Date.now()).toBeGreaterThan(86_400_000);
+  expect(early).toBeLessThan(2_500);
+});
+
+test('a schedule can let time pass', async () => {
+  const schedule = {
+    scenario: { decisions: ['COMMIT', 'COMMIT'] },
+    steps: [1, 2].map((key) => ({ at: `key-${key} wait before post#1`, fault: 'time-passes' })),
+  } as const;
+  await runSchedule('hooks', wallet(), schedule, { ledger, afterwards: ({ applied }) => applied.length === 1 });
+  await expect(runSchedule('hooks', wallet('sweeper'), schedule, { ledger })).rejects.toThrow(
+    'ends before its promise',
+  );
+  await expect(runSchedule('hooks', wallet(), schedule, { always: () => false })).rejects.toThrow('before any call');
+});
+
+test("a module has the harness's clock, and is stopped at its writes", async () => {
+  expect(blamedIn((await testModule(moduleOf('sweeper'), { cases: ['hooks-time'] })).result)).toEqual([
+    'post hooks/hold-not-posted',
+  ]);
+  const { text, result } = await testModule(moduleOf(''), { ledger, cases: ['hooks-last-funds', 'hooks-time'] });
+  expect(text).toContain('held: 2 passed');
+  expect(result.unseen).toContainEqual(expect.stringContaining('a short gap between writes to a mapped file'));
+});
+
+test('a release that throws shows the cause, and is not advised to answer done or refused', async () => {
+  const release = () => Promise.reject(new Error('the void failed', { cause: new Error('it was declined') }));
+  const { text } = await tested(async (setting) => ({ ...(await wallet()(setting)), release }), 'plain');
+  expect(text).toMatch(
+    /the void failed, caused by: it was declined.* Fix repair what release throws. A release cannot be refused/,
+  );
+});
