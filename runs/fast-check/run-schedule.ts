@@ -89,7 +89,7 @@ export async function runSchedule(
     if (failure !== '') invariantsOfFailures.add(invariant);
     if (result.unseen.includes(BROKEN_BEFORE) && !invariantsOfFailures.has(invariant))
       throw new Error(
-        '`always` fails before any call of this schedule, so it can check nothing: begin with books that add up',
+        '`always` fails before any call of this schedule, so it can check nothing. The books were wrong already, or the plain reserve and post that come first have broken them',
       );
     if (failure !== '' || play === undefined) throw new Error(failure);
     const applied = play.schedule.steps;

@@ -73,7 +73,7 @@ export class HooksDriver {
   }
 
   /** Hooks without a file may call the test provider or keep their own books. One order shows which. */
-  async findSight(): Promise<Sight> {
+  async findSight(afterCall: (order: Order) => Promise<void>): Promise<Sight> {
     const { file } = this.hooked.source;
     if (file !== undefined) return file.provided ? 'mock' : file.own ? 'list' : 'answers';
     const [order, deadline] = [this.order(), preciseTime() + MAX_TRYING_MS];
@@ -81,6 +81,7 @@ export class HooksDriver {
       for (const pause of PAUSES_MS) {
         const { outcome } = await this.ask(hook, order);
         if (this.history.calls.some(({ sent }) => sent.length > 0)) return 'test provider';
+        await afterCall(order);
         if (isClear(outcome) || preciseTime() > deadline) break;
         await sleep(pause);
       }

@@ -100,8 +100,19 @@ export class HooksTrial extends Trial {
       throw isDueToClock ? new NotApplicable(`the hooks do not start on the harness's clock: ${error.message}`) : error;
     });
     await this.money.begin();
+    driver.sight ??= await this.unlessMute(driver.findSight((order) => this.afterFirstCall(order)));
     if (this.money.wasBrokenBefore) this.unseen.add(BROKEN_BEFORE);
-    driver.sight ??= await this.unlessMute(driver.findSight());
+  }
+
+  /**
+   * Of the order that shows where the books are. The case repeats its calls on accounts of its own, but an invariant on shared books
+   * breaks only once. That fails the case, and not the start.
+   */
+  private async afterFirstCall(order: Order): Promise<void> {
+    this.money.forget(order);
+    await this.money.afterCalls().catch(() => {
+      this.money.wasBrokenBefore = true;
+    });
   }
 
   /** A command that answers no call at all would fail every further case in the same slow way. */

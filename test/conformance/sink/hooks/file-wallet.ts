@@ -41,6 +41,7 @@ export const wallet =
     const expire = (books: Books, afterSeconds?: number) => {
       for (const [key, hold] of Object.entries(books.holds)) {
         const age = (Date.now() - hold.at) / 1000;
+        if (is('expiry keeps the money') && age > hold.seconds) hold.amount = 0;
         if (hold.state === 'held' && age > (afterSeconds ?? hold.seconds)) giveBack(books, hold);
         if (is(`purges ${hold.state}`) && age > 86_400) delete books.holds[key];
       }

@@ -14,6 +14,7 @@ export const WALLET_BUGS: Readonly<Record<string, Bug>> = {
   'purges released': ['reserve', 'forgets-key', 'time'],
   'gives back twice': ['release', 'wrong-balance', 'plain'],
   'gives nothing back': ['release', 'wrong-balance', 'plain'],
+  'expiry keeps the money': ['release', 'wrong-balance', 'time'],
   overdraws: ['reserve', 'wrong-balance', 'last-funds'],
 };
 
@@ -42,6 +43,7 @@ export const POSTGRES_BUGS: Readonly<Record<string, Bug>> = {
 /** Of `programs/mysql-wallet.mjs`. */
 export const MYSQL_BUGS: Readonly<Record<string, Bug>> = {
   'lost-update': ['reserve', 'wrong-balance', 'reserve-statements', 'UPDATE accounts'],
+  'commit-not-awaited': ['release', 'wrong-balance', 'release-statements', 'COMMIT'],
   'error-as-absent': ['lookUp', 'failure-as-absent', 'lookup-statements', 'SELECT'],
   'refund-in-two-steps': ['reverse', 'wrong-balance', 'reverse-statements', 'UPDATE accounts'],
   sweeper: ['reserve', 'hold-ends-early', 'time'],

@@ -85,6 +85,11 @@ export class HooksDatabase implements Watch {
     stopped.decide(fate);
   }
 
+  /** A job, or a call that has answered too early, goes on for as long as its statements follow each other at once. */
+  untilWorkEnds(): Promise<void> {
+    return this.untilRest(2 * LOOK_MS);
+  }
+
   /** Resolves when each open statement waits for a lock, when nothing has happened for `quietMs`, or when `isOver` says so. */
   async untilRest(quietMs: number, isOver = (): boolean => false): Promise<void> {
     const { statements, engine } = this.relayed;

@@ -1,5 +1,5 @@
 /** Stops a call of one hook before each of its statements in turn, and tries every rival and every fault there. */
-import { preciseTime } from '../../../../../io/clock.ts';
+
 import { NotApplicable } from '../../../../../io/could-not-run.ts';
 import type { HookName, Hooks } from '../../../../../kit/sink/hooks.ts';
 import { chosenPoints } from '../chosen-points.ts';
@@ -7,6 +7,7 @@ import type { Order } from '../history.ts';
 import { reversalOf } from '../reversals.ts';
 import { ended, expectReleased, held, posted } from '../steps.ts';
 import { type HooksTrial, NO_DATABASE } from '../trial.ts';
+import { measured } from '../usual-call.ts';
 import type { HooksDatabase } from './database.ts';
 import { callWithStop, expectStatements, faultsAt, STOP_FAULTS, type StopPoint } from './stops.ts';
 
@@ -46,17 +47,18 @@ async function conclude(trial: HooksTrial, hook: HookName, order: Order): Promis
 /** A statement counts only if two calls send it. That leaves out the work of a first call, and most of a background job's. */
 export async function stopPointsOf(
   trial: HooksTrial,
-  { relayed: { statements } }: HooksDatabase,
+  database: HooksDatabase,
   hook: HookName,
   ready: Path['ready'] = fresh,
 ): Promise<readonly StopPoint[]> {
+  const { statements } = database.relayed;
   const usualCall = async () => {
     const order = await ready(trial);
     await trial.driver.prepare();
-    const began = preciseTime();
-    const open = trial.driver.ask(hook, order);
-    const seen = await statements.during(() => open);
-    const ms = preciseTime() - began;
+    await database.untilWorkEnds();
+    const open = measured(() => trial.driver.ask(hook, order));
+    const seen = await statements.during(() => open.then(() => database.untilWorkEnds()));
+    const { ms } = await open;
     await conclude(trial, hook, order);
     return { seen, ms };
   };

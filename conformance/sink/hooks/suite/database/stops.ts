@@ -106,7 +106,9 @@ export async function callWithStop(
   async function send(): Promise<readonly Answered[]> {
     const open = driver.ask(hook, order);
     const counts = ({ label }: SeenStatement): boolean => label === (point.label ?? label);
-    const stopped = await database.relayed.statements.stopBefore(point.nth, counts, open);
+    /** A commit that is not awaited comes after the response. */
+    const work = open.then(() => (wasStopped ? undefined : database.untilWorkEnds()));
+    const stopped = await database.relayed.statements.stopBefore(point.nth, counts, work);
     if (stopped === undefined) return [await open];
     wasStopped = true;
     point.onStop?.();

@@ -21,7 +21,7 @@ interface Move {
 }
 
 /** What is wrong with the books, if that is still so after the time that they may lag. */
-export async function lasting(look: Audit): Promise<string | undefined> {
+async function lasting(look: Audit): Promise<string | undefined> {
   let wrong: string | undefined;
   await waitUntil(async () => {
     wrong = await look();
@@ -84,10 +84,16 @@ export class MoneyComparison {
   /** Whether the account of this order comes to show what is due. It is not compared afterwards. */
   async isRightOnce(order: Order): Promise<boolean> {
     const account = this.driver.accounts?.of(order)?.account;
-    if (account === undefined) return true;
+    this.forget(order);
+    return account === undefined || (await lasting(() => this.differenceIn(account))) === undefined;
+  }
+
+  /** The account of this order is not compared, unless it gets a further call. */
+  forget(order: Order): void {
+    const account = this.driver.accounts?.of(order)?.account;
+    if (account === undefined) return;
     this.lastMoves.delete(account);
     this.uncompared.delete(account);
-    return (await lasting(() => this.differenceIn(account))) === undefined;
   }
 
   private note(called: Answered): void {

@@ -23,7 +23,6 @@ const BUDGET = 400;
 const COST = { idle: 1, ofProcess: 5, working: 50 } as const;
 /** A job that takes longer without a statement may be waiting for another timer. */
 const JOB_MS = 200;
-const BETWEEN_STATEMENTS_MS = 8;
 const REST_MS = 3_000;
 
 const OUTSIDE_FUNCTION =
@@ -96,7 +95,7 @@ export class HooksClock {
 
   /** `end` counts as `now` does. */
   async skipTo(end: number): Promise<void> {
-    await this.database?.untilRest(BETWEEN_STATEMENTS_MS);
+    await this.database?.untilWorkEnds();
     await this.rest();
     const began = this.now;
     for (const share of STRETCH_ENDS) {
@@ -165,7 +164,7 @@ export class HooksClock {
     const before = statements?.traffic;
     await wait();
     if (statements === undefined || (statements.traffic === before && !statements.isPreparing)) return false;
-    await this.database?.untilRest(BETWEEN_STATEMENTS_MS);
+    await this.database?.untilWorkEnds();
     return true;
   }
 }

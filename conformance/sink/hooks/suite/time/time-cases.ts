@@ -104,7 +104,11 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   if (trial.canReserve) await almostExpire(trial, clock, order, since);
   const orders = [await ended(trial, order, 'post'), ...(await releasedOrders(trial, order))];
   for (const each of orders) await expectKnown(trial, each);
+  const abandoned = trial.canReserve && trial.driver.accounts !== undefined ? await held(trial, {}) : undefined;
   await skip(trial, clock, clock.now + MORE_THAN_A_DAY_MS, 'a day passes');
+  /** It may have expired by now, and its money must come back exactly once either way. */
+  if (abandoned !== undefined) await answered(trial, 'release', abandoned);
+  await trial.money.afterCalls();
   for (const each of orders) {
     await anotherOrderComesAndGoes(trial, each);
     await expectKnown(trial, each, 'hooks/forgets-key');

@@ -19,7 +19,9 @@ export function createHooks({ databaseUrl }) {
       await run("INSERT INTO holds (id, state) VALUES (?, 'new') ON DUPLICATE KEY UPDATE id = id", fields.key);
       const [hold] = await run('SELECT * FROM holds WHERE id = ? FOR UPDATE', fields.key);
       const answer = await hook(run, hold, fields);
-      await connection.commit();
+      const committed = connection.commit();
+      if (is('commit-not-awaited') && hook === giveBack) committed.catch(() => {});
+      else await committed;
       connection.release();
       return answer;
     } catch (error) {
@@ -28,11 +30,12 @@ export function createHooks({ databaseUrl }) {
     }
   };
   const credit = (run, { account, amount }) => run('UPDATE accounts SET free = free + ? WHERE id = ?', amount, account);
-  const release = atomic(async (run, hold) => {
+  const giveBack = async (run, hold) => {
     if (hold.state === 'held') await credit(run, hold);
     await run("UPDATE holds SET state = 'released' WHERE id = ? AND state <> 'posted'", hold.id);
     return 'done';
-  });
+  };
+  const release = atomic(giveBack);
   const sweeper = setInterval(async () => {
     const expired = await alone("SELECT id FROM holds WHERE state = 'held' AND ends < ?", Date.now() / 1000);
     for (const { id } of expired) await release({ key: id });

@@ -2,7 +2,12 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { SkippingClock } from '../../../../../conformance/sink/hooks/suite/time/skipping-clock.ts';
 
 const HOUR = 3_600_000;
-const readings = () => [Date.now(), Number(new Date()), performance.now(), process.hrtime()[0] * 1000];
+const readings = () => [
+  Date.now(),
+  Date.parse(new Date().toISOString()),
+  performance.now(),
+  process.hrtime()[0] * 1000,
+];
 
 test('only the code inside is ahead, and the globals are put back', async () => {
   const globals = () => [Date, Date.now, setTimeout, performance.now];
