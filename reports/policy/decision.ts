@@ -14,7 +14,7 @@ import { isWarningFact, RANDOM_FACT } from '../run/about.ts';
 import { checksOfRun, type Job, type NamedRecord, questionOf, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
 import { effortOf, leftOpen, weaknesses } from './effort.ts';
-import { unknownBugs } from './known-bugs.ts';
+import { entryFor, unknownBugs } from './known-bugs.ts';
 import { boundText, type Evidence, factsOf, isLess, isMeant, isOfTheSame, type Policy } from './policy.ts';
 import type { Decision, Reason } from './reason.ts';
 import { isCommand, refusedCommands } from './refused-commands.ts';
@@ -276,7 +276,7 @@ function ofRun(evidence: Evidence, run: GivenRun, baseline: Baseline, today: str
       ),
     ];
   const required = checksOfRun(record).filter((check) => check.required);
-  const judged = required.map((check) => ({ check, accepted: baseline.accepted.find((each) => isOf(each, check)) }));
+  const judged = required.map((check) => ({ check, accepted: entryFor(baseline, check, record) }));
   const unaccepted = judged.filter(({ accepted }) => accepted === undefined).map(({ check }) => check);
   const firstOfCause = repeatedFailures(record.header.kind === 'conformance' ? unaccepted : []);
   const bad = judged.flatMap(({ check, accepted }) => {

@@ -2,6 +2,8 @@
  * All hooks have one subject and the same few checks, so those do not tell one service or one bug from another. An entry of a
  * baseline therefore also names the bugs that each target had when it was written. An entry without them accepts any.
  */
+
+import type { Check } from '../check.ts';
 import { checksOfRun, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isOf } from './baseline.ts';
 
@@ -12,9 +14,19 @@ const concerns = (entry: Accepted, record: RunRecord): boolean =>
   Object(record.header.plan).role === 'hooks' && violationsIn(record).some((check) => isOf(entry, check));
 
 /** A bug is a hook with a reason code, such as `post hooks/twice`. */
-function bugsIn(record: RunRecord): readonly string[] {
-  const reasons = violationsIn(record).flatMap(({ shows }) => shows.flatMap((evidence) => evidence.reasons ?? []));
+function bugsOf(checks: readonly Check[]): readonly string[] {
+  const reasons = checks.flatMap(({ shows }) => shows.flatMap((evidence) => evidence.reasons ?? []));
   return [...new Set(reasons.map(({ code, facts }) => `${facts.hook} ${code}`))];
+}
+
+const bugsIn = (record: RunRecord): readonly string[] => bugsOf(violationsIn(record));
+
+/** The check's own entry. A release may add a case in which a known bug shows too, so an entry that has all its bugs also counts. */
+export function entryFor({ accepted }: Baseline, check: Check, record: RunRecord): Accepted | undefined {
+  const bugs = check.verdict === 'violated' ? bugsOf([check]) : [];
+  const hasItsBugs = (entry: Accepted): boolean =>
+    bugs.length > 0 && concerns(entry, record) && bugs.every((bug) => entry.bugs?.[targetOf(record)]?.includes(bug));
+  return accepted.find((entry) => isOf(entry, check)) ?? accepted.find(hasItsBugs);
 }
 
 const bugsBeyond = ({ bugs }: Accepted, record: RunRecord): readonly string[] =>

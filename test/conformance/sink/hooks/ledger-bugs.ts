@@ -43,7 +43,6 @@ export const POSTGRES_BUGS: Readonly<Record<string, Bug>> = {
 /** Of `programs/mysql-wallet.mjs`. */
 export const MYSQL_BUGS: Readonly<Record<string, Bug>> = {
   'lost-update': ['reserve', 'wrong-balance', 'reserve-statements', 'UPDATE accounts'],
-  'commit-not-awaited': ['release', 'wrong-balance', 'release-statements', 'COMMIT'],
   'error-as-absent': ['lookUp', 'failure-as-absent', 'lookup-statements', 'SELECT'],
   'refund-in-two-steps': ['reverse', 'wrong-balance', 'reverse-statements', 'UPDATE accounts'],
   sweeper: ['reserve', 'hold-ends-early', 'time'],

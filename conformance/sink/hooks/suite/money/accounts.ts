@@ -61,7 +61,6 @@ export class Accounts {
   hasForeignAct = false;
   private readonly ledger: BoundLedger;
   private readonly charges = new Map<Order, Charge>();
-  private readonly chargesOfActs = new WeakMap<object, Charge>();
   private readonly unprepared: (() => Promise<void>)[] = [];
   private preparing: Promise<void> = Promise.resolve();
   private isOpeningChecked = false;
@@ -75,19 +74,16 @@ export class Accounts {
   }
 
   /** The order gets its act at the next `prepare`. Without a charge, it has the act of an earlier order. */
-  add(order: Order, charge = this.chargesOfActs.get(order.call.act)): void {
+  add(order: Order, charge = this.chargeWith(order.call.act)): void {
     if (charge === undefined) {
       this.hasForeignAct = true;
       return;
     }
     const { account, amount } = charge;
-    const { act: provisional } = order.call;
     account.orders.set(order, amount);
     this.charges.set(order, charge);
-    this.chargesOfActs.set(provisional, charge);
     this.unprepared.push(async () => {
       const act = this.actOf(await this.idOf(account), amount);
-      this.chargesOfActs.set(act, charge);
       order.call = { ...order.call, act };
     });
   }
@@ -105,6 +101,10 @@ export class Accounts {
 
   async balanceOf(account: TestAccount): Promise<Balance> {
     return this.read(await this.idOf(account));
+  }
+
+  private chargeWith(act: object): Charge | undefined {
+    return [...this.charges].find(([order]) => order.call.act === act)?.[1];
   }
 
   private read(id: AccountId): Promise<Balance> {

@@ -50,6 +50,19 @@ test.each(Object.entries(MYSQL_BUGS))('%s', (name, bug) => {
   return expectCaught(bug, (cases) => runConformance('hooks', createHooks, { database, ledger, cases }));
 });
 
+/** Its balance may be seen to lag, and then a post finds the reservation first. So the reason is one of two. */
+test('a commit that is not awaited gets its fault after the response', async () => {
+  vi.stubEnv('BUG', 'commit-not-awaited');
+  const { result } = await runConformance('hooks', createHooks, {
+    database,
+    ledger,
+    cases: ['hooks-release-statements'],
+  });
+  expect(result.cases[0]?.failed).toEqual([
+    { clause: 'HOOK-RELEASE', saw: expect.stringContaining('before "COMMIT"') },
+  ]);
+});
+
 test('a server that the test starts moves with the hooks, and is back in real time afterwards', async () => {
   const aheadHours: number[] = [];
   const began = Date.now();
