@@ -133,6 +133,7 @@ export class SchedulePlayer {
   ): FoundScheduleResult {
     const { schedule, result, transcript } = play;
     const id = scheduleId(this.role.name, schedule);
+    const faults = { ...this.generator.faults, ...this.generator.givenFaults };
     if (transcript !== undefined) this.settings.heard?.(id, transcript);
     return {
       id,
@@ -148,7 +149,7 @@ export class SchedulePlayer {
       run,
       breaks: this.brokenIn(result),
       scenario: schedule.scenario,
-      faults: schedule.steps.map((step) => ({ ...step, text: this.generator.faults[step.fault]?.text ?? step.fault })),
+      faults: schedule.steps.map((step) => ({ ...step, text: faults[step.fault]?.text ?? step.fault })),
       case: { ...result, id },
     };
   }

@@ -36,6 +36,8 @@ export interface ScheduleGenerator<Scenario, Case, Learnt> {
   readonly scenario: z.ZodType<Scenario>;
   /** The role's own faults by name, likeliest first. Saved schedules contain the names, so they are permanent. */
   readonly faults: Readonly<Record<string, FaultKind>>;
+  /** Further faults, which a given schedule may have, and the search never draws. */
+  readonly givenFaults?: Readonly<Record<string, FaultKind>>;
   /** How many schedules a run plays by default. `isDriven`: the target has the virtual clock. */
   defaultRuns(learnt: Learnt, isDriven: boolean): number;
   /** Why no schedule can be played against the target; null or absent if they can. A default run then says so, and has no search. */

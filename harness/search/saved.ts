@@ -37,7 +37,7 @@ export const scheduleId = (role: string, content: object): string =>
 
 /** Version 1 had a list of steps in place of a scenario, and is read as the scenario that has these steps. */
 export function savedSchema({ name, generator }: Searchable): z.ZodType<SavedSchedule> {
-  const { scenario, faults, version1 } = generator;
+  const { scenario, faults, givenFaults, version1 } = generator;
   const common = {
     format: z.literal(formatOf(name)),
     target: z.string().max(4_096),
@@ -49,7 +49,12 @@ export function savedSchema({ name, generator }: Searchable): z.ZodType<SavedSch
     options: z.string().max(16_384).optional(),
     scenario,
     steps: z
-      .array(z.strictObject({ at: z.string().max(1_024), fault: z.enum(Object.keys({ ...faults, ...POWER_FAULTS })) }))
+      .array(
+        z.strictObject({
+          at: z.string().max(1_024),
+          fault: z.enum(Object.keys({ ...faults, ...givenFaults, ...POWER_FAULTS })),
+        }),
+      )
       .max(1_000),
   });
   if (version1 === undefined) return current;

@@ -125,6 +125,8 @@ export const KIT_GENERATOR: ScheduleGenerator<Scenario, HooksCase, Learnt> = {
   faults: {
     ...Object.fromEntries(PROVIDER_FAULTS.map(({ name, text }) => [name, { text }])),
     ...WIRE_FAULTS,
+  },
+  givenFaults: {
     ...Object.fromEntries(
       Object.entries(STOP_FAULTS).map(([name, { text }]) => [name, { text: `the call is stopped, and ${text}` }]),
     ),

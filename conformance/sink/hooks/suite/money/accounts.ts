@@ -26,7 +26,7 @@ export interface TestAccount {
   /** With the amount of each. */
   readonly orders: Map<Order, number>;
   id?: Promise<AccountId>;
-  /** The call that has met a rival or a fault since the balance was last right. */
+  /** The first call that has met a rival or a fault since the balance was last right. */
   suspect?: { readonly hook: HookName; readonly order: Order } | undefined;
 }
 
@@ -96,7 +96,7 @@ export class Accounts {
 
   suspect(hook: HookName, order: Order): void {
     const account = this.of(order)?.account;
-    if (account !== undefined) account.suspect = { hook, order };
+    if (account !== undefined) account.suspect ??= { hook, order };
   }
 
   async balanceOf(account: TestAccount): Promise<Balance> {
