@@ -143,7 +143,7 @@ fullTest('compare searches larger composites for a claim that has no proof', () 
 fullTest('compare says that a proof is lost where its searches see nothing', () => {
   const { out } = run('compare --allow none reference', unbounded('timer-put-off'));
   expect(out).toMatch(/^passed +Closure.*Proofs +LOST: T2/ms);
-  expect(out).toContain('breaks nothing that was seen');
+  expect(out).toMatch(/breaks\s+TB;/);
 });
 
 test('Theorem 1 needs no honest coordinator, and the verdict says that it allows a split', () => {
