@@ -8,7 +8,7 @@ import { PROPERTIES } from '../properties/registry.ts';
 import { CompiledDraft } from '../sims/composite/compiled-draft.ts';
 import { MAIN_SCENARIOS, SCENARIOS } from '../sims/composite/scenario.ts';
 import { SeededChoices } from '../sims/run/choices.ts';
-import { Simulator } from '../sims/simulator/simulator.ts';
+import { Simulator } from '../sims/systems/composite/simulated/simulator.ts';
 import { strictAct } from '../test/sims/act-fixture.ts';
 import { besideQuint } from './support/beside-quint.ts';
 

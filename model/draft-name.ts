@@ -5,6 +5,7 @@
 
 import { type Parsed, parsed, refused } from './input.ts';
 import { type LeftOut, OMIT } from './machine/omissions.ts';
+import { idOfAlias } from './mutation-aliases.ts';
 
 export interface NameParts<Mutation> {
   /** The readings that the name gives, by switch. */
@@ -40,7 +41,7 @@ export function readParts<Mutation>(
     }
     if (mutating !== undefined) return refused(part, 'a draft has at most one mutation', `drop ${mutating} or ${part}`);
     mutating = part;
-    const mutation = part.startsWith(OMIT) ? undefined : mutationOf(part);
+    const mutation = part.startsWith(OMIT) ? undefined : mutationOf(idOfAlias(part));
     if (mutation?.ok === false) return mutation;
     read =
       mutation === undefined ? { ...read, omitted: part.slice(OMIT.length) } : { ...read, mutation: mutation.value };

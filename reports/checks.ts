@@ -18,6 +18,7 @@ import type { Check, Conclusion } from './check.ts';
 import { conformanceChecks } from './conformance-checks.ts';
 import { comparisonChecks, findingsChecks, matrixChecks, runCheck } from './draft-checks.ts';
 import { evidenceOfFailure, evidenceOfFinding, evidenceOfReplay, evidenceOfTrace } from './evidence.ts';
+import { planChecks } from './plan-checks.ts';
 import { lostProofChecks, proofChecks } from './proof-checks.ts';
 import { exploredWhy, killVerdict, mutantVerdict, propertyWhy, replayVerdict } from './reasons.ts';
 import type { Report } from './report.ts';
@@ -43,7 +44,7 @@ export function checksOf(report: Report): readonly Check[] {
 function newChecksOf(report: Report): readonly Check[] {
   switch (report.kind) {
     case 'main': {
-      const { lint, campaign, mutants, proofs = [], defect } = report.result;
+      const { lint, campaign, mutants, fastCheck, proofs = [], defect } = report.result;
       return [
         ...orNothing(
           'lint',
@@ -53,8 +54,8 @@ function newChecksOf(report: Report): readonly Check[] {
         ),
         ...campaignChecks(campaign),
         ...orNothing('mutations', campaign.draft, 'no mutation was tried', mutants.map(mutantCheck)),
-        /** Scripts read the count of checks, so a proof counts only where it fails. */
-        ...proofs.flatMap(proofChecks).filter(({ verdict }) => verdict !== 'held'),
+        /** Scripts read the count of checks, so a proof or a search of fast-check counts only where it fails. */
+        ...[...planChecks(fastCheck), ...proofs.flatMap(proofChecks)].filter(({ verdict }) => verdict !== 'held'),
         ...(defect?.run === null ? [runCheck('AMB-03', defect)] : []),
       ];
     }

@@ -11,7 +11,7 @@ import { pruneDeclarations } from './prune-declarations.mjs';
 const [folder = 'dist', ...asked] = process.argv.slice(2);
 const isForTests = asked.includes('--command');
 const { dependencies, peerDependencies, exports } = JSON.parse(readFileSync('package.json', 'utf8'));
-const BUNDLED = ['lossless-json', 'xstate', 'zod'];
+const BUNDLED = ['fast-check', 'lossless-json', 'xstate', 'zod'];
 
 rmSync(folder, { recursive: true, force: true });
 if (!isForTests) {

@@ -37,8 +37,6 @@ const XSTATE_TYPES: readonly string[] = [
   'sims/composite/compiled-draft.ts',
   'sims/model-checker/assembly.ts',
   'sims/model-checker/rows.ts',
-  'sims/simulator/messages.ts',
-  'sims/simulator/wiring.ts',
 ];
 
 const BANNED = [
@@ -123,7 +121,7 @@ const RULES: readonly Rule[] = [
     offenders: [
       file('sims/run/a.ts', `import { COMPOSITE } from '../systems/composite/system.ts';`),
       file('sims/model-checker/a.ts', `import type { Act } from '../composite/act.ts';`),
-      file('sims/systems/delegation/a.ts', `import { Simulator } from '../../simulator/simulator.ts';`),
+      file('sims/simulator/a.ts', `import type { Act } from '../composite/act.ts';`),
       file('sims/new/a.ts', `import { runTape } from '../run/run.ts';`),
     ],
     fine: [file('sims/systems/protocol/a.ts', `import { runTape } from '../../run/run.ts';`)],
@@ -202,11 +200,12 @@ const RULES: readonly Rule[] = [
   },
   {
     name: 'fast-check stays in the tests and in its subpath',
-    because: 'it is an optional peer, so neither the main entry nor the command may load it',
+    because: 'it is an optional peer, so the main entry may not load it, and the command bundles it for the main job',
     offences: (source) =>
       imports(source)
         .filter((each) => /^(@?fast-check|runs\/fast-check\/|vitest)/.test(target(source, each) ?? each.from))
         .filter(() => !/^(test|bench|scripts\/(checks|stryker)|runs\/fast-check)\//.test(source.path))
+        .filter(() => source.path !== 'bin/commands/main.ts')
         .map(({ from }) => `imports ${from}`),
     offenders: [
       file('index.ts', `export * from './runs/fast-check/index.ts';`),

@@ -3,6 +3,7 @@ import { Command } from 'commander';
 import type { Role } from '../../harness/role.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
 import { DELEGATION_MUTATIONS, delegationMutation } from '../../model/delegation/mutations.ts';
+import { idOfAlias } from '../../model/mutation-aliases.ts';
 import {
   AMBIGUITIES,
   ambiguity,
@@ -92,7 +93,7 @@ function sourceOfRule(id: string): string {
 }
 
 export function explain(text: string): Explanation | undefined {
-  const id = isPropertyId(text) ? text : text.toUpperCase();
+  const id = isPropertyId(text) ? text : idOfAlias(text).toUpperCase();
   const statement = ROLE_RULES.get(id);
   if (statement !== undefined) {
     const cases = ROLES.flatMap((role) => casesOf(role, id));

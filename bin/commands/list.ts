@@ -9,6 +9,7 @@ import { RULE_NAMES, RULES, valuesOfRule } from '../../model/composite/rules.ts'
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import { DELEGATION_MUTATIONS } from '../../model/delegation/mutations.ts';
+import { aliasOf } from '../../model/mutation-aliases.ts';
 import { CLAUSES, EXPECTED_VERDICTS } from '../../model/registry/index.ts';
 import { SAGA_FAMILY } from '../../model/saga/draft.ts';
 import { SAGA_MUTATIONS } from '../../model/saga/mutations.ts';
@@ -56,7 +57,7 @@ const LISTINGS: Readonly<Record<string, Listing>> = {
     rows: () =>
       mutations().map(({ id, title, judgedBy, caughtBy, clauses }) => [
         id,
-        title,
+        aliasOf(id) === undefined ? title : `${title} (alias: ${aliasOf(id)})`,
         judgedBy,
         caughtBy.join(' '),
         clauses.join(' '),

@@ -1,4 +1,4 @@
-/** The main job (`npm start`): the draft's claims by simulation and by proof, the gate's rule, and mutations that must be caught. */
+/** The main job (`npm start`): the four claims under fast-check and by proof, seeded runs of all properties, and planted bugs that must be caught. */
 
 import { basename } from 'node:path';
 import { Command } from 'commander';
@@ -9,6 +9,7 @@ import { lint } from '../../properties/lint/index.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import type { MainResult, MutantResult } from '../../properties/results/result.ts';
 import { mainText } from '../../reports/index.ts';
+import { checkClaims } from '../../runs/fast-check/claims.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
 import { documentFrom, integerFrom } from '../../runs/inputs/documents.ts';
 import { MAIL_EXAMPLE, STRICT_EXAMPLE, taskExample } from '../../runs/inputs/examples.ts';
@@ -41,7 +42,7 @@ interface MainOptions extends Reporting, WorkerOptions {
 
 export function mainCommand(): Command {
   const command = new Command('main')
-    .option('--runs <n>', 'schedules of the reference draft', '200000')
+    .option('--runs <n>', 'seeded runs of the reference draft, which check all its properties', '200000')
     .option('--seed <text>', 'seed, or "random"', '1');
   return withReporting(withResume(withWorkers(command)))
     .addHelpText(
@@ -70,7 +71,7 @@ async function main(options: MainOptions): Promise<number> {
   const plan: CompositePlan = { act, scenarios: MAIN_SCENARIOS, seed };
 
   const run = new OpenRun(headerOf('main', [named(STRICT_EXAMPLE)], { ...plan, runs }), options);
-  const { searched, hunted, proofs, defect, interrupted } = await withRunner(
+  const { fastCheck, searched, hunted, proofs, defect, interrupted } = await withRunner(
     workers,
     async ({ runner: pool, stop, show }) => {
       const runner = journaled(pool, run);
@@ -80,16 +81,18 @@ async function main(options: MainOptions): Promise<number> {
         progress: (done) => show(`Simulating crashes, timers and partitions: ${done.runs} of ${done.of} runs`),
       });
       const hunted = stop() ? [] : await hunt(runner, plan, show, stop);
+      show('Checking the claims under the fault plans of fast-check');
+      const fastCheck = stop() ? undefined : checkClaims(seed);
       show('Proving the claims for any number of children');
       const proofs = stop()
         ? []
         : [
             await proofOf(['T1', 'T2', 'NO-TIMEOUT-RELEASE'], { allow: 'usual' }),
-            await proofOf(['GATE-RELEASE'], { document: taskExample('purchase') }),
+            await proofOf(['GATE-RELEASE', 'GATE-TIMEOUT'], { document: taskExample('purchase') }),
           ];
       show('Checking the rule for a lost write as the draft prints it');
       const defect = stop() ? undefined : await runOf(LOST_ABORT);
-      return { searched, hunted, proofs, defect, interrupted: stop() };
+      return { fastCheck, searched, hunted, proofs, defect, interrupted: stop() };
     },
   );
   const result: MainResult = {
@@ -99,6 +102,7 @@ async function main(options: MainOptions): Promise<number> {
     ],
     campaign: searched.result,
     mutants: hunted.map((each) => each.result),
+    ...(fastCheck && { fastCheck }),
     proofs,
     ...(defect && { defect }),
   };

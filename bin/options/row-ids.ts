@@ -1,4 +1,5 @@
 /** Rows of the registry's mutation tables by their ids: which are asked for, and where the others are. */
+import { idOfAlias } from '../../model/mutation-aliases.ts';
 import { CONTROLS, MUTATION_ROWS } from '../../model/registry/index.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { MATRIX_IDS } from '../../sims/authors/matrix.ts';
@@ -7,7 +8,7 @@ import { TABLE_IDS } from '../../sims/authors/table.ts';
 /** In the order of the table; all of them where nothing was asked for. */
 export function idsFrom(text: string | undefined, rows: readonly string[]): readonly string[] {
   if (text === undefined) return rows;
-  const asked = text.split(',');
+  const asked = text.split(',').map(idOfAlias);
   const unknown = asked.filter((id) => !rows.includes(id));
   if (unknown.length === 0) return rows.filter((id) => asked.includes(id));
   throw usageError(

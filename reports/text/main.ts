@@ -1,8 +1,9 @@
 /** The main job as text: if all has passed, for a newcomer; else as every report of failures. */
-import type { MainResult } from '../../properties/results/result.ts';
-import { grouped } from '../characters.ts';
+import type { MainResult, PlanSearch } from '../../properties/results/main-result.ts';
+import { counted, grouped } from '../characters.ts';
 import { checksOf, conclusionOf, isRefused } from '../checks.ts';
 import { type Paint, verdictText } from '../paint.ts';
+import { planChecks } from '../plan-checks.ts';
 import { campaignFacts, campaignLines } from './campaign.ts';
 import { conclusionLines, type Fact, framed } from './conclusion.ts';
 import { runLines } from './failure.ts';
@@ -14,6 +15,9 @@ export function mainText(result: MainResult, paint: Paint, isVerbose = false): s
   const { lint, campaign, mutants, proofs = [] } = result;
   const facts: readonly Fact[] = [
     ...campaignFacts(campaign),
+    ...planChecks(result.fastCheck).map(
+      ({ name, verdict }): Fact => ['fast-check', `${name}: ${verdictText(verdict)}`],
+    ),
     ...proofs.map(
       ({ properties }): Fact => ['Proofs', properties.map((each) => `${each.property} ${each.verdict}`).join(', ')],
     ),
@@ -26,58 +30,63 @@ export function mainText(result: MainResult, paint: Paint, isVerbose = false): s
   return framed({ checks, facts, hasAllFacts: true, details: mainLines(result, paint) }, paint, isVerbose);
 }
 
-const CLAIMS = [
-  ['T1', 'Theorem 1: no child posts while another has lost the reservation that it promised.'],
-  ['T2', 'Closure: once the faults end, either all children post or none does.'],
-  ['NO-TIMEOUT-RELEASE', 'No release on a timeout: a timer only asks the log, and the answer decides.'],
-  ['GATE-RELEASE', "The gate's rule: a canceled task keeps its budget until it is compensated or written off."],
-] as const;
+/** A violation shows at the end of its run, so the story has only so many of the last steps. */
+const STEPS_IN_STORY = 9;
 
-function story({ campaign, mutants, proofs = [], defect }: MainResult, paint: Paint): readonly string[] {
-  const say = (label: string, text: string): readonly string[] => labelled(label, 9, wrapped(text, 96));
-  const claims = CLAIMS.map(([id, claim]) => {
-    const verdicts = [campaign, ...proofs].flatMap(
-      ({ properties }) => properties.find((each) => each.property === id)?.verdict ?? [],
-    );
-    return `  ${paint.green(verdicts.map(verdictText).join(', ').padEnd(16))}${claim}`;
+function story({ campaign, mutants, fastCheck, proofs = [], defect }: MainResult, paint: Paint): readonly string[] {
+  const { claims = [], references = [], plantedBugs = [] } = fastCheck ?? {};
+  const say = (label: string, text: string): readonly string[] => labelled(label, 9, wrapped(text, 104));
+  const claimLines = claims.map(({ property, name, statement }) => {
+    const searched = references.filter(({ properties }) => properties.includes(property));
+    const proved = proofs.flatMap(({ properties }) => properties.filter((each) => each.property === property));
+    const verdicts = [...searched, ...proved].map(({ verdict }) => verdictText(verdict));
+    return `  ${paint.green(verdicts.join(', ').padEnd(16))}${name}: ${statement}.`;
   });
-  const struck = (...names: readonly string[]): string =>
-    grouped((campaign.faults ?? []).reduce((sum, { name, count }) => sum + (names.includes(name) ? count : 0), 0));
-  const faults = `${struck('child-crash', 'coordinator-crash')} crashes, ${struck('partition')} partitions, ${struck('log-outage')} outages of the log, ${struck('loss')} lost messages`;
-  const planted = mutants.find(({ mutation }) => mutation === 'M-14')?.failure;
+  const plans = references.reduce((sum, search) => sum + search.plans, 0);
+  const [timerBug, ...otherBugs] = plantedBugs;
   return [
     'One act has three children: pay, book, notify. Each reserves its part and promises to keep it. A write-once',
     'log takes COMMIT or ABORT. Then each child posts its part, which makes it real, or releases it.',
-    'The gate is a separate machine: it holds the budget of a task that an agent hands to another organization.',
+    'A separate machine, the delegation gate, reserves the budget of a task that an agent hands to another one.',
     '',
     paint.bold(
       'These claims hold of our models. That of the protocol, "reference", is a repaired reading of the Internet-Draft:',
     ),
-    ...claims,
+    ...claimLines,
     '',
     ...say(
       'passed',
-      `in ${grouped(campaign.runs)} simulated runs from seed ${campaign.seed}, with ${faults}, and other faults`,
+      `under ${grouped(plans)} plans of crashes, timeouts and partitions that fast-check drew. The protocol also kept all its properties in ${grouped(campaign.runs)} simulated runs from seed ${campaign.seed}.`,
     ),
     ...say(
       'proved',
-      'of the same XState machines, for any number of children, crashes, outages of the log and lost messages, with timers that fire at any moment; of the gate, for one purchase',
+      'of the same XState machines, for any number of children, crashes, outages of the log and lost messages. The delegation gate is proved for one purchase, and so is that no timer frees its budget.',
     ),
     ...say(
       'assumed',
-      'The log keeps its first decision, and no provider ends a reservation by itself. Closure also needs an honest coordinator, children that can post (A4), retries (A5), a log that each party reaches again (A6), and that some child prepares or a coordinator decides (A7, which the draft lacks).',
+      'The coordinator is honest, the log keeps its first decision, and no provider ends a reservation by itself. Closure also needs children that can post (A4), retries (A5), a log that each party reaches again (A6), and that some child prepares or a coordinator decides (A7, which the draft lacks).',
     ),
     ...defectLines(defect, paint),
     '',
-    paint.bold(`All ${mutants.length} planted bugs were caught. In this one a timer releases without asking the log:`),
-    ...(planted ? runLines(planted, paint) : []),
-    'The act is split: one part is real, and one never will be. The run has only the children that the bug needs.',
+    /** The timer's bug is also among the mutants of the seeded runs. */
+    paint.bold(
+      `All ${mutants.length + otherBugs.length} planted bugs were caught. In this one a timer releases without asking the log:`,
+    ),
+    ...planLines(timerBug, STEPS_IN_STORY),
     '',
-    'Next, in a clone with "npm run -s finality --" for "finality":',
-    ...say('', 'finality findings (the review of the draft: each defect, its run and its repair)'),
-    ...(planted ? say('', `${planted.replay} (the planted bug again, with every step)`) : []),
-    ...say('', 'finality main --verbose (each check that the last line counts; "held" means that all passed)'),
-    ...say('', 'finality --help (test a program or a protocol of your own)'),
+    'Next: "finality findings" reviews the draft, and "finality --help" tests a program or a protocol of your own.',
+    'In a clone, "finality" is "npm run -s finality --". "finality main --verbose" lists the checks of the last line.',
+  ];
+}
+
+function planLines(search: PlanSearch | undefined, mostSteps = Number.POSITIVE_INFINITY): readonly string[] {
+  if (search === undefined || search.counterexample === null) return [];
+  const { plan, steps } = search.counterexample;
+  return [
+    `For ${search.draft}, fast-check has shrunk the faults to this plan:`,
+    ...indented(plan.map((entry) => JSON.stringify(entry))),
+    ...(steps.length > mostSteps ? [`  (${counted(steps.length - mostSteps, 'earlier step')})`] : []),
+    ...steps.slice(-mostSteps),
   ];
 }
 
@@ -94,7 +103,7 @@ function defectLines(defect: MainResult['defect'], paint: Paint): readonly strin
   ];
 }
 
-function mainLines({ lint, campaign, mutants, defect }: MainResult, paint: Paint): readonly string[] {
+function mainLines({ lint, campaign, mutants, fastCheck, defect }: MainResult, paint: Paint): readonly string[] {
   return [
     paint.bold('Documents'),
     ...lint.flatMap((each) => {
@@ -107,6 +116,7 @@ function mainLines({ lint, campaign, mutants, defect }: MainResult, paint: Paint
     ...campaignLines(campaign, paint),
     '',
     ...mutantLines(mutants, paint),
+    ...[...(fastCheck?.references ?? []), ...(fastCheck?.plantedBugs ?? [])].flatMap((search) => planLines(search)),
     ...defectLines(defect, paint),
   ];
 }

@@ -1,9 +1,8 @@
 /**
  * `composite-finality/fast-check`: arbitraries with which a user's own `fc.assert` drives the simulator or an adapter. fast-check is an
- * optional peer, so nothing else imports this folder.
+ * optional peer, so the rest of the library does not import this folder.
  */
 
-import type fc from 'fast-check';
 import type { DelegationPropertyName } from '../../model/delegation/property-names.ts';
 import type { SagaPropertyName } from '../../model/saga/property-names.ts';
 import type { CompositePropertyId } from '../../properties/property.ts';
@@ -21,14 +20,15 @@ import { SAGA } from '../../sims/systems/saga/system.ts';
 import type { TimedScenario } from '../../sims/timed/scenario.ts';
 import { usageError } from '../input-error.ts';
 import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-input.ts';
-import { PlanRun, type PlanSubject, planSubjectOf } from '../library/fault-plan.ts';
+import type { PlanRun } from '../library/fault-plan.ts';
 import { type DraftInput, given, type Input } from '../library/given.ts';
 import { Schedules } from './arbitrary.ts';
-import { plansOf } from './plans.ts';
+import type { ModelOptions } from './models.ts';
 import { Player } from './player.ts';
 
 export type { Tape } from '../../sims/run/choices.ts';
 export { type HooksSchedule, hooksSchedules } from './hooks-schedules.ts';
+export { compositeModel, type Model, type ModelOptions, taskModel } from './models.ts';
 export { type RunScheduleOptions, runSchedule, type ScheduleRun } from './run-schedule.ts';
 export type { PlayedRun, Schedule } from './schedule.ts';
 export { type SinkSchedule, sinkSchedules } from './sink-schedules.ts';
@@ -36,47 +36,9 @@ export type { CompositePlanEntry, PlanRun, Schedules, TaskPlanEntry };
 export type CompositePlan = readonly CompositePlanEntry[];
 export type TaskPlan = readonly TaskPlanEntry[];
 
-export interface ScheduleOptions {
-  /** A name, a file, or what `defineDraft` returns. Default: `reference`. */
-  readonly draft?: DraftInput;
+export interface ScheduleOptions extends ModelOptions {
   /** As `--faults`. Default: `main`, all scenarios. */
   readonly faults?: string;
-  /** Go on with a document that the lint refuses. */
-  readonly despiteLint?: boolean;
-}
-
-export type ModelOptions = Omit<ScheduleOptions, 'faults'>;
-
-/** The machines of one draft, with the parties of one document. */
-export interface Model<Id extends string, Entry> {
-  readonly plans: fc.Arbitrary<readonly Entry[]>;
-  /** The same plan always gives the same run. It throws if the plan has an unknown party, fault or field. */
-  run(plan: readonly Entry[]): PlanRun<Id, Entry>;
-}
-
-export function compositeModel(
-  document: Input,
-  options: ModelOptions = {},
-): Model<CompositePropertyId, CompositePlanEntry> {
-  return modelOf('composite', document, options);
-}
-
-export function taskModel(document: Input, options: ModelOptions = {}): Model<DelegationPropertyName, TaskPlanEntry> {
-  return modelOf('delegated task', document, options);
-}
-
-function modelOf<Id extends string, Entry>(
-  kind: SystemKind['name'],
-  document: Input,
-  { draft = 'reference', despiteLint = false, ...others }: ModelOptions,
-): Model<Id, Entry> {
-  const [unknown] = Object.keys(others);
-  if (unknown !== undefined) throw usageError(`a model has no option "${unknown}"`, 'It has draft and despiteLint.');
-  const asked = given(document, { draft });
-  const input = simulationInputFrom(asked.file, { ...asked, faults: 'main', despiteLint });
-  const subject = planSubjectOf(input) as PlanSubject<Entry>;
-  if (input.kind !== kind) throw usageError(`${asked.file} is a ${input.kind}, not a ${kind}`);
-  return { plans: plansOf(subject.language.kinds), run: (plan) => new PlanRun(subject, plan) };
 }
 
 export function compositeSchedules(

@@ -15,8 +15,9 @@ export const inPercent = <Item>(percent: number, list: Lists<Item>): Lists<Item>
 export const upTo = <Item>(most: number, item: fc.Arbitrary<Item>): Lists<Item> =>
   fc.array(item, { maxLength: most, size: 'max' });
 
+/** `concat` takes a fraction of the time of `flat`. */
 export const concatenated = <Item>(...lists: readonly Lists<Item>[]): Lists<Item> =>
-  fc.tuple(...lists).map((parts) => parts.flat());
+  fc.tuple(...lists).map((parts) => ([] as Item[]).concat(...parts));
 
 /** An object with the usual prototype, so that fast-check prints it as JSON. */
 export const plainRecord = <const Value>(

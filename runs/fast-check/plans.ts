@@ -1,6 +1,6 @@
 /** The arbitrary of fault plans. It is made of fast-check's own combinators, so fast-check also shrinks it. */
 import fc from 'fast-check';
-import type { EntryKind, Field } from '../../sims/fault-plan/language.ts';
+import type { EntryKind, Field } from '../../sims/simulator/plan-language.ts';
 import { concatenated, inPercent, type Lists, plainRecord, upTo } from './lists.ts';
 
 /** `fc.constantFrom` would shrink only to the first value, and not to every earlier one. */

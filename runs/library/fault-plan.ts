@@ -4,14 +4,14 @@ import { parsed } from '../../model/input.ts';
 import { isJsonObject } from '../../model/json/canonical-json.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { Act } from '../../sims/composite/act.ts';
-import { choicesOnCue } from '../../sims/fault-plan/cues.ts';
-import { type PlanLanguage, readFaultPlan } from '../../sims/fault-plan/language.ts';
-import { type Recording, recordingOf } from '../../sims/run/run.ts';
+import { type Recording, recordingOf, violationsOf } from '../../sims/run/run.ts';
+import { type PlanLanguage, readFaultPlan } from '../../sims/simulator/plan-language.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
-import { compositePlanLanguage } from '../../sims/systems/composite/plan-script.ts';
+import { compositePlanLanguage } from '../../sims/systems/composite/simulated/planned-faults.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
-import { taskPlanLanguage } from '../../sims/systems/delegation/plan-script.ts';
+import { taskPlanLanguage } from '../../sims/systems/delegation/simulated/planned-faults.ts';
+import { DelegationSystem } from '../../sims/systems/delegation/system.ts';
 import { orThrow, usageError } from '../input-error.ts';
 import type { SimulationInput } from '../inputs/simulation-input.ts';
 import { firstViolation, propertiesNamed, stepsOf } from './single-run.ts';
@@ -28,8 +28,10 @@ export interface PlanSubject<Entry> {
 }
 
 export function planSubjectOf({ kind, system, act }: SimulationInput): PlanSubject<object> {
-  if (system instanceof CompositeSystem) return { system, language: compositePlanLanguage(system, act as Act) };
-  if (kind === 'delegated task') return { system, language: taskPlanLanguage(act as Delegation) };
+  if (system instanceof CompositeSystem)
+    return { system, language: compositePlanLanguage(system.compiled, act as Act) };
+  if (system instanceof DelegationSystem)
+    return { system, language: taskPlanLanguage(system.compiled(act as Delegation)) };
   const what = kind === 'open composite' ? 'draft that adds roles or properties' : kind;
   throw usageError(
     `there are no fault plans for a ${what}`,
@@ -37,46 +39,71 @@ export function planSubjectOf({ kind, system, act }: SimulationInput): PlanSubje
   );
 }
 
-type Recorded = Recording & { readonly scenario: AnyScenario; readonly unjudged: System['properties'] };
+type Recorded = Recording & { readonly scenario: AnyScenario };
 
 /** The run of one plan. `Id`: the properties of its kind of document. */
 export class PlanRun<Id extends string, Entry> {
-  /** Every observation, in order. */
-  readonly trace: readonly Observation[];
+  /** Every observation, in order. Most runs are only judged, so it is recorded by a second run when it is first read. */
+  declare readonly trace: readonly Observation[];
   /** The properties that the run violates, each with the `seq` of the observation that completed the violation. */
   readonly violations: readonly { readonly property: Id; readonly at: number }[];
   /** False if the run reached its limit of events. It then says nothing about closure. */
   readonly quiet: boolean;
   readonly #subject: PlanSubject<Entry>;
   readonly #plan: readonly Entry[];
-  readonly #recorded: Recorded;
+  readonly #entriesAsGiven: readonly Entry[];
+  readonly #unjudged: readonly number[];
+  #recording: Recorded | undefined;
   #unapplied: readonly Entry[] | undefined;
 
   /** `source` names the plan in an error. */
   constructor(subject: PlanSubject<Entry>, plan: unknown, source = 'the plan') {
     this.#subject = subject;
-    this.#plan = [...orThrow(source, readFaultPlan(subject.language, plan))];
-    this.#recorded = record(subject, this.#plan, source);
-    this.trace = this.#recorded.trace;
-    this.violations = this.#recorded.violations.map(({ property, at }) => ({ property: property as Id, at }));
-    this.quiet = this.#recorded.quiet;
+    this.#entriesAsGiven = [...orThrow(source, readFaultPlan(subject.language, plan))];
+    /** The copies keep a later change of the plan from changing the trace. */
+    this.#plan = this.#entriesAsGiven.map((entry) => ({ ...entry }));
+    const { simulation, faults } = subject.language.scriptOf(this.#plan);
+    const outcome = simulation.runUnder(faults);
+    this.violations = violationsOf(subject.system, simulation, outcome).map(({ property, at }) => ({
+      property: property as Id,
+      at,
+    }));
+    this.quiet = outcome.quiet;
+    this.#unjudged = simulation.unjudged();
+    Object.defineProperty(this, 'trace', PlanRun.#TRACE);
+  }
+
+  /** The getter belongs to each run, and not to the class, so that a spread, JSON and `toEqual` see the trace. */
+  static readonly #TRACE: PropertyDescriptor = {
+    enumerable: true,
+    get(this: PlanRun<string, unknown>) {
+      return this.#recorded.trace;
+    },
+  };
+
+  get #recorded(): Recorded {
+    this.#recording ??= record(this.#subject, this.#plan);
+    return this.#recording;
   }
 
   /** The entries that never applied: without all of them, the run has the same observations at the same times. */
   get unapplied(): readonly Entry[] {
-    this.#unapplied ??= unappliedIn(this.#subject, this.#plan, this.#recorded);
+    this.#unapplied ??= unappliedIn(this.#subject, this.#plan, this.#recorded).map(
+      (place) => this.#entriesAsGiven[place] as Entry,
+    );
     return this.#unapplied;
   }
 
   /** What the first violation of these properties is, in one sentence. Without arguments, of all that the draft claims. */
   violation(...properties: readonly Id[]): string | undefined {
-    return firstViolation(this.#subject.system, this.#recorded, properties)?.text;
+    return firstViolation(this.#subject.system, this, properties)?.text;
   }
 
   /** Says in one sentence which of these properties the run does not decide, if there is one. */
   undecided(...properties: readonly Id[]): string | undefined {
-    const open = propertiesNamed(this.#subject.system, properties).filter((each) =>
-      this.#recorded.unjudged.includes(each),
+    const { system } = this.#subject;
+    const open = propertiesNamed(system, properties).filter((each) =>
+      this.#unjudged.includes(system.properties.indexOf(each)),
     );
     const why = this.quiet ? 'the run ends in doubt' : 'the run has reached its limit of events';
     return open.length === 0 ? undefined : `${open.map(({ id }) => id).join(', ')} could not be judged, since ${why}`;
@@ -85,7 +112,7 @@ export class PlanRun<Id extends string, Entry> {
   /** Throws, with the steps, if the run violates one of these properties or does not decide it. */
   assertHolds(...properties: readonly Id[]): void {
     const { system } = this.#subject;
-    const violation = firstViolation(system, this.#recorded, properties);
+    const violation = firstViolation(system, this, properties);
     if (violation !== undefined)
       throw new Error([violation.text, ...stepsOf(system, this.#recorded, violation.at)].join('\n'));
     const undecided = this.undecided(...properties);
@@ -99,23 +126,21 @@ export class PlanRun<Id extends string, Entry> {
   }
 }
 
-function record<Entry>({ system, language }: PlanSubject<Entry>, plan: readonly Entry[], source = ''): Recorded {
-  const { act, scenario, cues } = orThrow(source, language.scriptOf(plan));
-  const simulation = system.simulation(act, scenario);
-  const recording = recordingOf(system, act, simulation, choicesOnCue(cues, simulation.sites));
-  const unjudged = system.properties.filter((_, index) => simulation.counters.unjudged[index] !== 0);
-  return { ...recording, scenario, unjudged };
+function record<Entry>({ system, language }: PlanSubject<Entry>, plan: readonly Entry[]): Recorded {
+  const { simulation, faults } = language.scriptOf(plan);
+  const recording = recordingOf(system, simulation.act, simulation, () => simulation.runUnder(faults));
+  return { ...recording, scenario: simulation.scenario };
 }
 
 const isEnd = ({ type }: Observation): boolean => type === 'run.ended' || type === 'task.ended';
 
-/** It begins with the last entry, since the first of two entries for one occasion is the one that applies. */
-function unappliedIn<Entry>(subject: PlanSubject<Entry>, plan: readonly Entry[], run: Recorded): readonly Entry[] {
+/** The places of those entries. It begins with the last entry, since the first of two entries for one occasion is the one that applies. */
+function unappliedIn<Entry>(subject: PlanSubject<Entry>, plan: readonly Entry[], run: Recorded): readonly number[] {
   /** The last observation has the time of the last event, even if no party has taken that. */
   const courseOf = ({ trace }: Recorded): string =>
     JSON.stringify(trace.map((each) => (isEnd(each) ? { ...each, at: 0 } : each)));
   const course = courseOf(run);
-  const unapplied: Entry[] = [];
+  const unapplied: number[] = [];
   let needed = plan;
   for (const [index, entry] of [...plan.entries()].reverse()) {
     /** The first setting of each name holds for the whole run, also if it has made no difference. */
@@ -124,7 +149,7 @@ function unappliedIn<Entry>(subject: PlanSubject<Entry>, plan: readonly Entry[],
     const without = needed.toSpliced(index, 1);
     if (courseOf(record(subject, without)) !== course) continue;
     needed = without;
-    unapplied.unshift(entry);
+    unapplied.unshift(index);
   }
   return unapplied;
 }

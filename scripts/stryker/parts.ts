@@ -24,6 +24,9 @@ export const PARTS: Readonly<Record<string, Part>> = {
   head: { source: 'model/composite/coordinator-head.ts', tests: ['test/model/composite/coordinator-head.test.ts'] },
   leg: { source: 'model/composite/coordinator-leg.ts', tests: ['test/model/composite/coordinator-leg.test.ts'] },
   delegator: { source: 'model/delegation/delegator.ts', tests: ['test/model/delegation/delegator.test.ts'] },
-  simulator: { source: 'sims/simulator/simulator.ts', tests: ['test/sims/simulator/loop.test.ts'] },
+  simulator: {
+    source: 'sims/systems/composite/simulated/simulator.ts',
+    tests: ['test/sims/systems/composite/simulated/loop.test.ts'],
+  },
   prover: { source: 'sims/prover/proving.ts', tests: ['test/sims/prover/proving.test.ts'] },
 };

@@ -17,23 +17,12 @@ import {
   type Verification,
 } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
-import { LOG_REPLIES, type LogAccess, type LogReply, type Output } from '../../model/outputs.ts';
+import { LOG_REPLIES, type LogAccess, type LogReply, type Message, type Output } from '../../model/outputs.ts';
 import { CompiledMonitor, type Letter } from '../../properties/compiled-monitor.ts';
 import { JointMonitor } from '../../properties/joint-monitor.ts';
 import { judgementFor, type Property } from '../../properties/property.ts';
 import { Letters } from '../run/letters.ts';
-import {
-  ANSWER,
-  ARM,
-  CALL,
-  DISARM,
-  LATER,
-  MachineProgram,
-  OBSERVE,
-  SEND_CHILD,
-  SEND_LEG,
-  TELL,
-} from './machine-program.ts';
+import { MachineProgram, type Operation } from './machine-program.ts';
 
 export const READ = 0;
 export const CAS_COMMIT = 1;
@@ -144,43 +133,39 @@ export class CompiledDraft {
   }
 
   /** Operations of a computed row. */
-  operationsOf(kind: MachineKind, row: number): Int32Array {
+  operationsOf(kind: MachineKind, row: number): readonly Operation[] {
     const outputs = this[kind].outputs[row];
     if (outputs === undefined) throw new RangeError(`row ${row} of ${kind} is not filled`);
-    return Int32Array.from(outputs.flatMap((output) => this.operation(kind, output)));
+    return outputs.map((output) => this.operation(kind, output));
   }
 
-  private operation(kind: MachineKind, output: Output): readonly [number, number, number] {
+  private operation(kind: MachineKind, output: Output): Operation {
     switch (output.type) {
       case 'send':
-        return kind === 'child'
-          ? [SEND_LEG, this.leg.event(legEvent(output.message)), 0]
-          : [
-              SEND_CHILD,
-              output.message.type === 'PREPARE'
-                ? output.message.retry === true
-                  ? PREPARE_RETRY
-                  : PREPARE_MESSAGE
-                : this.child.event(heardByChild(output.message)),
-              0,
-            ];
+        return { type: 'send', argument: this.eventAtReceiver(kind, output.message) };
       case 'call':
-        return [CALL, accessIndex(output.access), 0];
+        return { type: 'call', argument: accessIndex(output.access) };
       case 'arm':
-        return [ARM, this.timer(output.timer), output.mode === 'resume' ? 1 : 0];
+        return { type: output.mode === 'resume' ? 'resume' : 'start', argument: this.timer(output.timer) };
       case 'disarm':
-        return [DISARM, this.timer(output.timer), 0];
+        return { type: 'disarm', argument: this.timer(output.timer) };
       case 'tell':
-        return [TELL, this.leg.event({ type: output.order }), 0];
+        return { type: 'tell', argument: this.leg.event({ type: output.order }) };
       case 'answer':
-        return [ANSWER, LOG_REPLIES.indexOf(output.reply), 0];
+        return { type: 'answer', argument: LOG_REPLIES.indexOf(output.reply) };
       case 'later':
-        return [LATER, output.write === 'COMMIT' ? CAS_COMMIT : CAS_ABORT, 0];
+        return { type: 'later', argument: output.write === 'COMMIT' ? CAS_COMMIT : CAS_ABORT };
       case 'observe': {
         const about = kind === 'child' || kind === 'leg' || kind === 'operator';
-        return [OBSERVE, this.letter(ROLE_OF[kind], output.observation, about), 0];
+        return { type: 'observe', argument: this.letter(ROLE_OF[kind], output.observation, about) };
       }
     }
+  }
+
+  private eventAtReceiver(sender: MachineKind, message: Message): number {
+    if (sender === 'child') return this.leg.event(legEvent(message));
+    if (message.type !== 'PREPARE') return this.child.event(heardByChild(message));
+    return message.retry === true ? PREPARE_RETRY : PREPARE_MESSAGE;
   }
 
   private timer(name: Timer): number {

@@ -10,9 +10,9 @@ import { ACCESSES, answerBody, type CompiledDraft, invokedBody, READ, receivedBo
 /** Name of the second coordinator, if there is one. */
 export const SECOND = 'coordinator-2';
 
-/** Sides: the coordinator, a child, the second coordinator, the operator. */
+export const SIDE = { coordinator: 0, child: 1, secondCoordinator: 2, operator: 3 } as const;
 export const SIDES = 4;
-export type Side = 0 | 1 | 2 | 3;
+export type Side = (typeof SIDE)[keyof typeof SIDE];
 const ROLES: readonly Role[] = ['coordinator', 'child', 'coordinator', 'operator'];
 
 const known = new WeakMap<CompiledDraft, EngineLetters>();

@@ -1,7 +1,7 @@
 /**
  * What may go wrong around a composite, one row each. `finality sim --faults` and `finality verify --allow` take the
  * same names. The order decides the places in recorded choices, so a new row with a weight goes to the end.
- * `sims/simulator/menus.ts` says what a mishap does in a simulated run, `model-checked/assembly.ts` what it does in an
+ * `sims/systems/composite/simulated/menus.ts` says what a mishap does in a simulated run, `model-checked/assembly.ts` what it does in an
  * exploration.
  */
 interface Named {

@@ -69,7 +69,7 @@ export type Scenario = z.infer<typeof scenarioSchema> & {
   readonly stopsOnlyPromises?: true;
 };
 
-const NO_FAULTS = Object.fromEntries(FAULT_CLASSES.map((name) => [name, 0])) as Faults;
+export const NO_FAULTS = Object.fromEntries(FAULT_CLASSES.map((name) => [name, 0])) as Faults;
 
 /** All faults with their usual weights. */
 const EVERYTHING = Object.fromEntries(SIMULATED.map(({ key, weight }) => [key, weight])) as Faults;

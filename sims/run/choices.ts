@@ -26,11 +26,8 @@ export const tapeSchema = z.record(
 export const MENU = 64;
 
 export interface Choices {
-  /**
-   * `site` is an index into the scenario's finite list of site names; `n` at least 1. `question` says what is being chosen there.
-   * A fault plan answers by it, while seeds and tapes go by the order alone.
-   */
-  pick(site: number, n: number, question?: string): number;
+  /** `site` is an index into the scenario's finite list of site names; `n` at least 1. */
+  pick(site: number, n: number): number;
 }
 
 /** Draws from a generator and keeps what it drew, flat, so that a run costs no object per choice. */

@@ -42,11 +42,16 @@ export class EventQueue {
   time = 0;
 
   push(time: number, kind: number, a: number, b: number, cause: number): void {
-    const slot = this.sequence++;
-    if (slot === this.kind.length) this.growFields();
+    const slot = this.reserve(time, cause);
     this.kind[slot] = kind;
     this.a[slot] = a;
     this.b[slot] = b;
+  }
+
+  /** Adds an entry whose content the caller keeps, and returns its slot. Slots count from 0 in each run. */
+  reserve(time: number, cause: number): number {
+    const slot = this.sequence++;
+    if (slot === this.kind.length) this.growFields();
     this.cause[slot] = cause;
     const { end, listedTimes } = this;
     if (time === this.time + this.usualDelay && (end === this.first || (listedTimes[end - 1] as number) <= time)) {
@@ -54,6 +59,7 @@ export class EventQueue {
       listedTimes[end] = time;
       this.end = end + 1;
     } else this.pushOnHeap(time, slot);
+    return slot;
   }
 
   private pushOnHeap(time: number, slot: number): void {

@@ -60,7 +60,7 @@ export abstract class FamilySystem<
     this.readFor = readFor;
   }
 
-  protected compiled(act: Act): Compiled {
+  compiled(act: Act): Compiled {
     const key = JSON.stringify(act);
     const fits = findOwnMachines(this.draft, this.family.needs(act)) !== undefined;
     const made = this.made.get(key) ?? this.compile(fits ? this.draft : this.readFor(act), act);

@@ -9,6 +9,8 @@ export class RunVerdicts {
   /** Per property: the place of the observation that completed its first violation in the last run, or -1. */
   readonly violatedAt: Int32Array;
   violated = NO_PROPERTIES;
+  /** The properties that an observation of the last run has left without a verdict. */
+  unjudged: number[] = [];
   /** Observations so far. */
   seen = 0;
   protected recorder: Recorder | undefined;
@@ -30,6 +32,7 @@ export class RunVerdicts {
     recorder?.clear();
     this.violatedAt.fill(-1);
     this.violated = NO_PROPERTIES;
+    this.unjudged = [];
     this.seen = 0;
     this.hashA = 0x811c9dc5 | 0;
     this.hashB = 0x1b873593 | 0;
@@ -55,5 +58,6 @@ export class RunVerdicts {
 
   protected count(what: 'exercised' | 'unjudged', place: number): void {
     (this.counters[what][place] as number)++;
+    if (what === 'unjudged') this.unjudged.push(place);
   }
 }

@@ -5,10 +5,10 @@
 
 import type { Observation } from '../../model/observation.ts';
 import type { PropertyId } from '../../properties/property.ts';
-import { hasProperty } from '../../properties/property-set.ts';
+import { hasProperty, NO_PROPERTIES } from '../../properties/property-set.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
-import type { AnyScenario, Simulation, System } from '../system.ts';
-import { type Choices, type Tape, TapeChoices } from './choices.ts';
+import type { AnyScenario, RunOutcome, Simulation, System } from '../system.ts';
+import { type Tape, TapeChoices } from './choices.ts';
 import { Recorder, type RunStep } from './recorder.ts';
 
 export interface Violation {
@@ -48,7 +48,7 @@ export function recordedRun<Act, Scenario extends AnyScenario>(
   simulation: Simulation,
 ): Run<Act, Scenario> {
   const choices = new TapeChoices(tape, simulation.sites);
-  const recording = recordingOf(system, act, simulation, choices);
+  const recording = recordingOf(system, act, simulation, () => simulation.run(choices));
   return { act, scenario, tape: choices.consumed(simulation.sites), ...recording };
 }
 
@@ -59,23 +59,32 @@ export function recordingOf<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   act: Act,
   simulation: Simulation,
-  choices: Choices,
+  run: () => RunOutcome,
 ): Recording {
   const recorder = new Recorder();
   simulation.recorder = recorder;
   simulation.narrator = recorder;
-  const outcome = simulation.run(choices);
+  const outcome = run();
   simulation.recorder = undefined;
   simulation.narrator = undefined;
-  const violations = system.properties.flatMap(({ id }, index): readonly Violation[] =>
-    !hasProperty(outcome.violated, index) ? [] : [{ property: id, at: simulation.violatedAt[index] as number }],
-  );
   return {
     trace: system.trace(recorder, act),
     steps: recorder.steps(),
-    violations,
+    violations: violationsOf(system, simulation, outcome),
     quiet: outcome.quiet,
   };
+}
+
+/** Of the last run of this simulation. */
+export function violationsOf(
+  system: Pick<System, 'properties'>,
+  simulation: Simulation,
+  outcome: RunOutcome,
+): readonly Violation[] {
+  if (outcome.violated === NO_PROPERTIES) return [];
+  return system.properties.flatMap(({ id }, index): readonly Violation[] =>
+    !hasProperty(outcome.violated, index) ? [] : [{ property: id, at: simulation.violatedAt[index] as number }],
+  );
 }
 
 /** The observations up to and with the one that completed the violation. */

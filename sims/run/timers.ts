@@ -3,6 +3,8 @@ import type { Choices } from './choices.ts';
 
 /** In ms. A timer whose duration no draft gives may fire at any moment, so each of its starts draws one of these. */
 const ANY_DURATION = [3_000, 900, 250, 60, 15, 8_000] as const;
+/** Where nothing is drawn. */
+export const USUAL_DURATION: number = ANY_DURATION[0];
 
 export const drawDuration = (choices: Choices, site: number): number =>
   ANY_DURATION[choices.pick(site, ANY_DURATION.length)] as number;

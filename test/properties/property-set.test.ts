@@ -10,10 +10,10 @@ import { BOUNDLESS } from '../../sims/model-checker/explored.ts';
 import { Rows } from '../../sims/model-checker/rows.ts';
 import { explore } from '../../sims/model-checker/search.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
-import { Simulator } from '../../sims/simulator/simulator.ts';
 import { compositeAssembly } from '../../sims/systems/composite/model-checked/assembly.ts';
 import { CALM } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import { Simulator } from '../../sims/systems/composite/simulated/simulator.ts';
 
 law.prop([fc.uniqueArray(fc.nat(200)), fc.nat(200)])('a set holds what was put into it', (indexes, asked) => {
   const set = propertySet(indexes);

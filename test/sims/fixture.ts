@@ -7,7 +7,7 @@ import type { Scenario } from '../../sims/composite/scenario.ts';
 import { scenario } from '../../sims/composite/scenario.ts';
 import type { Tape } from '../../sims/run/choices.ts';
 import { type Run, recordedRun } from '../../sims/run/run.ts';
-import type { Simulator } from '../../sims/simulator/simulator.ts';
+import type { Simulator } from '../../sims/systems/composite/simulated/simulator.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 
 /** Payment, booking and notification, as in the examples: three TTLs, a deadline below the smallest. */

@@ -1,10 +1,15 @@
 /** The entries of a fault plan for a composite. docs/reference/fast-check.md says what each does. */
 import { type Act, groupOf, resized, withChildren } from '../../composite/act.ts';
 import { SECOND } from '../../composite/engine-letters.ts';
-import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../fault-plan/language.ts';
+import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../simulator/plan-language.ts';
 
-const AT_LOG_CALL = ['log reply lost', 'log request lost', 'log refuses without value', 'log replica answers'] as const;
-const AT_SINK = [
+export const AT_LOG_CALL = [
+  'log reply lost',
+  'log request lost',
+  'log refuses without value',
+  'log replica answers',
+] as const;
+export const AT_SINK = [
   'prepare refused',
   'store down',
   'provider posts at once',
@@ -15,7 +20,7 @@ const AT_SINK = [
 const AT_CHILD = ['child handle revoked', 'early abort', 'effect changed', 'undo with a used handle'] as const;
 const BY_OPERATOR = ['operator aborts', 'operator decides'] as const;
 const AT_LOG = ['log restarts', 'log collects old decisions'] as const;
-/** These two are in the order of the simulator's acts of a rogue coordinator. */
+/** A saved tape names a rogue coordinator's act by its place in these two lists. */
 export const ROGUE_MESSAGES = ['rogue sends prepare', 'rogue sends COMMIT', 'rogue sends ABORT'] as const;
 export const ROGUE_ACTS = [
   'rogue writes COMMIT',

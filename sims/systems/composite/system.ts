@@ -15,10 +15,10 @@ import type { SystemKind } from '../../run/kind.ts';
 import type { NoReturn } from '../../run/no-return.ts';
 import type { Recorder } from '../../run/recorder.ts';
 import type { Start } from '../../run/run.ts';
-import { Simulator } from '../../simulator/simulator.ts';
 import { type CampaignFault, type Counters, faultUse, type SentDraft, type System } from '../../system.ts';
 import { compositeNoReturn } from './model-checked/no-return.ts';
 import { canComeUp, isLeftOut, isRequired } from './required.ts';
+import { Simulator } from './simulated/simulator.ts';
 import { countWitnesses } from './witnesses.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/failure', version: 1 } as const;

@@ -1,6 +1,6 @@
 /** The entries of a fault plan for a delegated task. docs/reference/fast-check.md says what each does. */
 import { APPROVAL_FLAWS, type ApprovalFlaw, FLAWS, type Flaw } from '../../../model/delegation/words.ts';
-import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../fault-plan/language.ts';
+import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../simulator/plan-language.ts';
 import { CALL, ROLES } from './timing.ts';
 
 const LINKS = ['delegator -> organization', 'organization -> delegator'] as const;

@@ -62,7 +62,7 @@ export const delegationScenarioSchema = z.strictObject({
 });
 export type DelegationScenario = z.infer<typeof delegationScenarioSchema>;
 
-const NONE = Object.fromEntries(DELEGATION_FAULT_CLASSES.map((name) => [name, 0])) as DelegationFaults;
+export const NO_FAULTS = Object.fromEntries(DELEGATION_FAULT_CLASSES.map((name) => [name, 0])) as DelegationFaults;
 
 const USUAL = {
   swarm: true,
@@ -85,7 +85,7 @@ const scenario = (
   name,
   about,
   tasks,
-  faults: { ...NONE, ...faults },
+  faults: { ...NO_FAULTS, ...faults },
 });
 
 export const DELEGATION_SCENARIOS: readonly DelegationScenario[] = [

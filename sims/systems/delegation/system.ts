@@ -15,7 +15,7 @@ import { canComeUpIn, canStrikeIn } from './can-come-up.ts';
 import { CompiledDelegation } from './compiled-delegation.ts';
 import type { Delegation } from './delegation.ts';
 import { DELEGATION_FAULT_CLASSES, type DelegationScenario, delegationScenarioSchema } from './scenario.ts';
-import { DelegationSimulator } from './simulator.ts';
+import { DelegationSimulator } from './simulated/simulator.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/task-failure', version: 2 } as const;
 

@@ -5,6 +5,7 @@ import type { MainResult } from '../../../properties/results/result.ts';
 import { PLAIN } from '../../../reports/paint.ts';
 import { mainText } from '../../../reports/text/main.ts';
 import { exitCode } from '../../../runs/exit-code.ts';
+import { CLAIMS, draftWithBug, searchPlans } from '../../../runs/fast-check/claims.ts';
 import { runOf } from '../../../runs/review/evidence.ts';
 import { LOST_ABORT } from '../../../runs/review/issues.ts';
 import { CAMPAIGN, MAIN, MUTANTS } from '../sample.ts';
@@ -13,6 +14,7 @@ const withProof = (verdict: ProvedProperty['verdict']): MainResult => ({
   lint: MAIN.lint.slice(0, 2),
   campaign: { ...CAMPAIGN, corpus: [], failures: [], properties: CAMPAIGN.properties.slice(0, 1) },
   mutants: MUTANTS.slice(0, 1),
+  fastCheck: { claims: Object.values(CLAIMS), references: [], plantedBugs: [] },
   proofs: [
     {
       ...{ draft: 'gate-reference', subject: 'a task', assumptions: [], settings: [], invariant: [], failures: [] },
@@ -23,7 +25,7 @@ const withProof = (verdict: ProvedProperty['verdict']): MainResult => ({
 
 test('a claim has the verdict of its proof, and the runs have their seed', () => {
   const text = mainText(withProof('proved'), PLAIN);
-  expect(text).toMatch(/^ {2}proved +The gate's rule/m);
+  expect(text).toMatch(/^ {2}proved +The (delegation )?gate's rule/m);
   expect(text).not.toMatch(/proved +Closure/);
   expect(text).toContain(`simulated runs from seed ${CAMPAIGN.seed}`);
 });
@@ -46,4 +48,20 @@ test("the draft's defect is shown as it was found, and the job fails if it was n
   );
   const missed = await runOf({ ...LOST_ABORT, options: { ...LOST_ABORT.options, ...LOST_ABORT.repair } });
   expect(exitCode({ kind: 'main', result: { ...withProof('proved'), defect: missed } })).toBe(1);
+});
+
+test('the job fails if fast-check breaks a reference, or does not break a planted bug', () => {
+  const claim = CLAIMS.budgetIsKept;
+  const kept = searchPlans([claim], claim.reference, 20, '1');
+  const broken = searchPlans([claim], draftWithBug(claim), 2_000, '1');
+  const resultOf = (reference: typeof kept, plantedBug: typeof kept): MainResult => ({
+    ...withProof('proved'),
+    fastCheck: { claims: [claim], references: [reference], plantedBugs: [plantedBug] },
+  });
+  const results = [resultOf(kept, broken), resultOf(broken, broken), resultOf(kept, kept)];
+  expect(results.map((result) => exitCode({ kind: 'main', result }))).toEqual([0, 1, 1]);
+  expect(mainText(resultOf(kept, broken), PLAIN)).toMatch(
+    /passed, proved .*"fault":"cancel".*violates .*GATE-RELEASE/s,
+  );
+  expect(mainText(resultOf(broken, broken), PLAIN)).toMatch(/^FAIL .*"fault":"cancel"/s);
 });

@@ -81,7 +81,6 @@ test.each([
   [[null], /"fault" is missing/],
   [[[CRASH]], /leave out the outer brackets/],
   [CRASH, /a fault plan is a list/],
-  [Array.from({ length: 11 }, (_, index) => ({ ...CRASH, forMs: index + 1 })), /10 different values of "forMs"/],
 ])('a wrong plan is refused: %#', (plan, message) => {
   expect(() => invoice.run(plan as never)).toThrow(message);
 });
@@ -125,4 +124,23 @@ test('retries that outlast the limit of events fail no claim that is not owed', 
   const document = JSON.parse(readFileSync(INVOICE, 'utf8').replace('"ttl_ms": 30000', '"ttl_ms": 604800000'));
   const run = compositeModel(document).run([{ fault: 'log gone', party: 'pay', nth: 2 }]);
   expect([run.quiet, run.violation(), run.undecided()]).toEqual([false, undefined, undefined]);
+});
+
+test('a plan may have any number of different durations', () => {
+  const lengths = Array.from({ length: 40 }, (_, index) => index + 1);
+  const plan = lengths.map((forMs) => ({ ...CRASH, afterStep: forMs, forMs }));
+  const crashes = observed(plan, 'crashed');
+  expect(observed(plan, 'restarted').map(({ at }, index) => at - Number(crashes[index]?.at))).toEqual(lengths);
+});
+
+test('a run depends neither on the runs before it, nor on when its trace is read', () => {
+  const modelOf = () =>
+    compositeModel('examples/invoice-strict.composite.json', { draft: 'reference+abort_writers=and_sweeper' });
+  const [one, other] = [modelOf(), modelOf()];
+  const plans = fc.sample(one.plans, 40);
+  const readAtOnce = plans.map((plan) => JSON.stringify(one.run(plan)));
+  const runs = plans.toReversed().map((plan) => other.run(plan));
+  for (const entry of plans.flat()) Object.assign(entry, { nth: 999 });
+  expect(runs.map((run) => JSON.stringify(run)).toReversed()).toEqual(readAtOnce);
+  expect(readAtOnce[0]).toContain('composite.issued');
 });

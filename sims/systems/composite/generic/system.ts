@@ -16,10 +16,10 @@ import { keepInThread } from '../../../run/in-thread.ts';
 import type { SystemKind } from '../../../run/kind.ts';
 import { PlainSystem } from '../../../run/plain-system.ts';
 import type { Recorder } from '../../../run/recorder.ts';
-import { timingOf } from '../../../simulator/timing.ts';
 import type { CampaignFault, System } from '../../../system.ts';
 import { CALM, type CompositeBounds } from '../model-checked/bounds.ts';
 import { canComeUp, isLeftOut, isRequired } from '../required.ts';
+import { timingOf } from '../simulated/timing.ts';
 import { whyNotJudged } from '../switch-support.ts';
 import { compositeJudging, compositeModel, type Setting } from './model.ts';
 

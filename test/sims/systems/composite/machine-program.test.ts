@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { CompiledDraft } from '../../../../sims/composite/compiled-draft.ts';
-import { END, OPERATIONS } from '../../../../sims/composite/machine-program.ts';
 
 test('a program has every row of its table, and reports each step, also of a row that is compiled already', () => {
   const compiled = new CompiledDraft(REFERENCE, []);
@@ -10,9 +9,8 @@ test('a program has every row of its table, and reports each step, also of a row
   const reported: number[] = [];
   programs.child.onStep = (row) => reported.push(row);
   const stepped = [...rows, ...rows].map((row) => {
-    const start = programs.child.step(Math.floor(row / table.events.length), row % table.events.length);
-    const { code } = programs.child;
-    return [code[start], ...code.slice(start + OPERATIONS, code[start + END])];
+    const { next, operations } = programs.child.step(Math.floor(row / table.events.length), row % table.events.length);
+    return [next, ...operations];
   });
   expect(stepped).toEqual([...rows, ...rows].map((row) => [table.next[row], ...compiled.operationsOf('child', row)]));
   expect(reported).toEqual([...rows, ...rows]);

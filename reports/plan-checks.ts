@@ -1,0 +1,25 @@
+/** The searches of fast-check in the main job, as checks. */
+import type { MainResult, PlanSearch } from '../properties/results/main-result.ts';
+import { counted } from './characters.ts';
+import type { Check } from './check.ts';
+
+/** A planted bug must break its claim. */
+const VERDICT_ON_BUG = { violated: 'held', held: 'violated', 'not judged': 'not judged' } as const;
+
+export function planChecks(fastCheck: MainResult['fastCheck']): readonly Check[] {
+  if (fastCheck === undefined) return [];
+  return [
+    ...fastCheck.references.map((search) => checkOf(search, 'properties', 'keeps', search.verdict)),
+    ...fastCheck.plantedBugs.map((search) => checkOf(search, 'mutations', 'breaks', VERDICT_ON_BUG[search.verdict])),
+  ];
+}
+
+function checkOf(search: PlanSearch, suite: Check['suite'], verb: string, verdict: Check['verdict']): Check {
+  const { draft, properties, plans, counterexample } = search;
+  const name = `${draft} ${verb} ${properties.join(', ')} under fault plans`;
+  const why =
+    counterexample === null
+      ? `no violation in ${counted(plans, 'plan')}`
+      : `${counterexample.why}; \`finality sim --plan\` repeats it with ${JSON.stringify(counterexample.plan)}`;
+  return { suite, subject: draft, name, required: true, verdict, why, shows: [] };
+}

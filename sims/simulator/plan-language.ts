@@ -1,0 +1,115 @@
+/**
+ * A fault plan is a list of plain objects. Each names one fault and its occasion, or one setting of the run. A *language* has the
+ * entries that one document allows. The same table is used to read a plan and to draw one, so every drawn plan can be read.
+ */
+import { type InputProblem, type Parsed, parsed, pointerOf, refused } from '../../model/input.ts';
+import type { AnyScenario, RunOutcome, Simulation } from '../system.ts';
+import type { Faults } from './faults.ts';
+
+type Value = string | number;
+
+export interface Field {
+  /** The values that are drawn, the simplest first. */
+  readonly drawn: readonly Value[];
+  allows(value: unknown): boolean;
+  /** The values that are allowed, for an error message. */
+  readonly expected: string;
+}
+
+/** Entries with the same fields. */
+export interface EntryKind {
+  /** The field that names an entry. */
+  readonly key: 'fault' | 'with';
+  readonly names: readonly string[];
+  readonly fields: Readonly<Record<string, Field>>;
+  /** How many of these a drawn plan may have. */
+  readonly mostDrawn: number;
+  /** Most drawn plans have one, since the other faults matter only then. */
+  readonly isUsual?: true;
+}
+
+/** A simulation that asks for its faults by name, so that a plan can answer. */
+export interface PlannableSimulation extends Simulation {
+  readonly act: unknown;
+  readonly scenario: AnyScenario;
+  runUnder(faults: Faults): RunOutcome;
+  /** The places of the properties that the last run could not decide. */
+  unjudged(): readonly number[];
+}
+
+/** A plan, ready to run once. Plans with the same settings share their simulation. */
+export interface Script {
+  readonly simulation: PlannableSimulation;
+  readonly faults: Faults;
+}
+
+export interface PlanLanguage<Entry> {
+  readonly kinds: readonly EntryKind[];
+  scriptOf(plan: readonly Entry[]): Script;
+}
+
+const listed = (values: readonly Value[]): string => values.map((value) => JSON.stringify(value)).join(', ');
+
+export const oneOf = (allowed: readonly Value[], drawn: readonly Value[] = allowed): Field => ({
+  drawn,
+  allows: (value) => allowed.includes(value as Value),
+  expected: `one of ${listed(allowed)}`,
+});
+
+export const wholeNumber = (least: number, most: number, drawn: readonly number[]): Field => ({
+  drawn,
+  allows: (value) => Number.isInteger(value) && Number(value) >= least && Number(value) <= most,
+  expected: `a whole number from ${least} to ${most}`,
+});
+
+export const oneTo = (last: number): readonly number[] => Array.from({ length: last }, (_, index) => index + 1);
+
+/** The number of an occasion, such as the second message on a link. */
+export const ordinal = (lastDrawn: number): Field => wholeNumber(1, 1_000, oneTo(lastDrawn));
+
+export function readFaultPlan<Entry>({ kinds }: PlanLanguage<Entry>, plan: unknown): Parsed<readonly Entry[]> {
+  if (!Array.isArray(plan))
+    return refused('', 'a fault plan is a list of entries', 'Write it as [{ "fault": "crash", … }, …].');
+  if (plan.every((entry) => isPlainlyRight(kinds, Object(entry)))) return parsed(plan);
+  const problems = plan.flatMap((entry, index) => problemsOfEntry(kinds, entry, index));
+  return problems.length === 0 ? parsed(plan) : { ok: false, problems };
+}
+
+/** fast-check hands over thousands of right plans in a second, so this check prepares no message. */
+function isPlainlyRight(kinds: readonly EntryKind[], entry: Readonly<Record<string, unknown>>): boolean {
+  const key = 'with' in entry ? 'with' : 'fault';
+  const name = entry[key] as string;
+  const fields = kinds.find((kind) => kind.key === key && kind.names.includes(name))?.fields;
+  if (fields === undefined) return false;
+  const names = Object.keys(fields);
+  return Object.keys(entry).length === names.length + 1 && names.every((field) => fields[field]?.allows(entry[field]));
+}
+
+function problemsOfEntry(kinds: readonly EntryKind[], value: unknown, index: number): readonly InputProblem[] {
+  const problem = (field: string, reason: string, remedy: string): InputProblem => ({
+    pointer: pointerOf([index, field]),
+    reason,
+    remedy,
+  });
+  if (Array.isArray(value)) {
+    const remedy = 'fast-check prints the list of all arguments, so leave out the outer brackets.';
+    return [{ pointer: pointerOf([index]), reason: 'an entry is an object, and not a list', remedy }];
+  }
+  const entry: Readonly<Record<string, unknown>> = Object(value);
+  const wrongValue = (field: string, expected: string): InputProblem => {
+    const found = entry[field] === undefined ? 'is missing' : `cannot be ${JSON.stringify(entry[field])}`;
+    return problem(field, `"${field}" ${found}`, `Write ${expected}.`);
+  };
+
+  const key = 'with' in entry ? 'with' : 'fault';
+  const candidates = kinds.filter((kind) => kind.key === key);
+  const fields = candidates.find(({ names }) => names.includes(entry[key] as string))?.fields;
+  if (fields === undefined) return [wrongValue(key, oneOf(candidates.flatMap(({ names }) => names)).expected)];
+  const known = [key, ...Object.keys(fields)];
+  const unknown = Object.keys(entry).filter((field) => !known.includes(field));
+  const wrong = Object.entries(fields).filter(([field, { allows }]) => !allows(entry[field]));
+  return [
+    ...unknown.map((field) => problem(field, `"${entry[key]}" has no field "${field}"`, `It has ${listed(known)}.`)),
+    ...wrong.map(([field, { expected }]) => wrongValue(field, expected)),
+  ];
+}

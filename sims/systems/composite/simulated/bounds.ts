@@ -1,0 +1,81 @@
+/** The draft's time bounds (CEF-BND). The simulator tells the monitors when one has passed, since they have no clock. */
+import { TIMERS } from '../../../../model/names.ts';
+import type { Bound, BoundBits, Composite, Instance } from './parties.ts';
+import type { Run } from './run.ts';
+
+const RESERVATION = TIMERS.indexOf('reservation');
+const DEADLINE = TIMERS.indexOf('deadline');
+
+/** A switch is faster here than a lookup by the name. */
+function bitOf(bound: Bound): BoundBits {
+  switch (bound) {
+    case 'T_prepare': return 1;
+    case 'T_abort': return 2;
+    case 'T_hold': return 4;
+    case 'T_close': return 8;
+    case 'T_collect': return 16;
+  }
+}
+
+const isWatched = ({ watchedBounds }: Instance, bound: Bound): boolean => (watchedBounds & bitOf(bound)) !== 0;
+
+/** Begins to watch a bound of a child, or of the whole composite, unless it is watched already. */
+export function startBound(run: Run, bound: Bound, composite: Composite, child: number): void {
+  const isOfCoordinator = bound === 'T_close' || bound === 'T_collect';
+  /** CEF-BND-03 assumes a coordinator that follows its rules: a rogue COMMIT may name children that never prepared. */
+  if (isOfCoordinator && run.rules.coordinator !== 'honest') return;
+  const instance = isOfCoordinator ? composite.at(run.coordinator) : composite.children[child];
+  if (instance === undefined || isWatched(instance, bound)) return;
+  if (bound === 'T_abort' && run.groups[child] === 'optional') return;
+  instance.watchedBounds |= bitOf(bound);
+  run.world.schedule(endOf(run, bound, instance), { kind: 'bound is due', instance, bound });
+}
+
+/** Whether a required child has ever promised. Its promise has started T_abort, which is watched for the rest of the run. */
+export const hasEverPromised = (child: Instance): boolean => isWatched(child, 'T_abort');
+
+function endOf({ world: { now }, timing }: Run, bound: Bound, { party }: Instance): number {
+  const { delta, retry, heal, longest } = timing;
+  switch (bound) {
+    case 'T_prepare':
+      return now + delta;
+    case 'T_hold':
+      return now + delta + retry;
+    case 'T_abort':
+      return now + (party.durations[RESERVATION] as number) + delta + retry;
+    case 'T_collect':
+      return now + (party.durations[DEADLINE] as number) + delta + retry;
+    case 'T_close':
+      return Math.max(now, heal) + longest + 2 * retry + delta;
+  }
+}
+
+/**
+ * A bound that is due has passed only if nothing has excused the party for as long as it may take (AMB-26, AMB-27).
+ * Otherwise it is due again later. Every bound passes once in a run, but T_hold passes once for each HOLD.
+ */
+export function hasBoundPassed(run: Run, instance: Instance, bound: Bound): boolean {
+  if (run.hasSlowClock) return false;
+  /** AMB-28 decides what a restarted coordinator does about an empty log. */
+  if (bound === 'T_collect' && instance.party.crashes > 0) return false;
+  if (isExcused(run, instance, bound)) {
+    run.world.schedule(run.world.now + run.timing.retry, { kind: 'bound is due', instance, bound });
+    return false;
+  }
+  if (bound === 'T_hold') instance.watchedBounds &= ~bitOf(bound);
+  return true;
+}
+
+function isExcused(run: Run, instance: Instance, bound: Bound): boolean {
+  /** Answering a prepare does not need the log, so an outage is no excuse. */
+  if (bound === 'T_prepare') return isBlocked(instance);
+  if (bound === 'T_close') return instance.composite.preparing.some((child) => isHindered(run, child));
+  return isHindered(run, instance);
+}
+
+const isBlocked = ({ party, awaitedCall }: Instance): boolean => party.isDown || awaitedCall !== undefined;
+
+function isHindered({ world: { now }, timing }: Run, instance: Instance): boolean {
+  const { noLogUntil, lastExcuseAt } = instance.party;
+  return isBlocked(instance) || now < noLogUntil || now - lastExcuseAt < timing.delta + timing.retry;
+}

@@ -1,0 +1,179 @@
+/**
+ * A call to the decision log, from the request to the reply, with the faults on both ways. A caller always hears something: if its
+ * request or the reply is lost, it hears "unknown", as after a timeout, and cannot tell which of the two has happened.
+ */
+import { LOG_REPLIES } from '../../../../model/outputs.ts';
+import { CAS_ABORT, CAS_COMMIT_GUARDED, READ } from '../../../composite/compiled-draft.ts';
+import type { MachineEvent } from '../../../simulator/parties.ts';
+import { observe, observeAt } from './observations.ts';
+import type { Composite, Instance, LogCall, Process } from './parties.ts';
+import type { Run } from './run.ts';
+
+/** A reply of the log, by its place in `LOG_REPLIES`. A write is a compare-and-swap (CAS). */
+export type Reply = number;
+const READ_UNKNOWN: Reply = LOG_REPLIES.indexOf('READ.unknown');
+const WRITE_UNKNOWN: Reply = LOG_REPLIES.indexOf('CAS.unknown');
+const WRITE_WON: Reply = LOG_REPLIES.indexOf('CAS.won');
+const WRITE_REFUSED_WITHOUT_VALUE: Reply = LOG_REPLIES.indexOf('CAS.refused_no_value');
+
+/** What the log's machine does about an event. Only a faulty log reads first and `writes later`. */
+type Outcome = Reply | 'writes later' | 'no reply';
+
+// ---- the request ----------------------------------------------------------------------------------------------------
+
+/** An instance begins to read the log, or to write to it. It no longer waits for an earlier call. */
+export function callLog(run: Run, caller: Instance, access: number): void {
+  const { world } = run;
+  const { party } = caller;
+  observe(run, run.letters.logInvoked(party.side, access), caller.composite, caller.child);
+  const due = world.faultAt(party.logCallPoint);
+  if (due?.fault === 'log unreachable') beginOutage(run, party, due.forMs);
+  if (due?.fault === 'log down') beginOutageForAll(run, due.forMs);
+  if (due?.fault === 'log gone') cutOffForGood(run, party);
+  const latency = due?.fault === 'log request delayed' ? due.delayMs : run.timing.base;
+  const call: LogCall = { caller, access, fault: due?.fault };
+  caller.awaitedCall = call;
+  world.schedule(world.now + latency, { kind: 'log request arrives', call });
+}
+
+/**
+ * This function and the next two return the reply that the caller hears at this moment, if any. With `atomic` access, the effect and
+ * the reply are one event, which vanishes if the caller has crashed. With `split` access, the request takes effect even then.
+ */
+export function requestArrives(run: Run, call: LogCall): Reply | undefined {
+  const { world } = run;
+  const { caller } = call;
+  const isAtomic = run.scenario.logAccess === 'atomic';
+  if (isAtomic && !isAwaited(call)) return undefined;
+  world.steps++;
+  run.narrate?.(`log access of ${caller.name}${isAtomic ? '' : ' takes effect'}`);
+  if (!reachesLog(run, call)) return sendReply(run, call, 'no reply');
+  if (call.access !== READ && caller.machine !== 'child') caller.composite.hasCoordinatorWritten = true;
+  const outcome = stepLog(run, caller.composite, eventAtLog(run, call));
+  if (outcome !== 'writes later') return sendReply(run, call, outcome);
+  world.schedule(world.now + run.timing.base + latencyOfReply(run, call), { kind: 'log writes late', call });
+  return undefined;
+}
+
+/** A faulty log (M-44) has read earlier and writes now, so other parties may have read in between. */
+export function writeLate(run: Run, call: LogCall): Reply | undefined {
+  const { writeAbort, writeCommit } = run.events.log;
+  run.world.steps++;
+  run.narrate?.(`write of ${call.caller.name} at the log`);
+  const outcome = stepLog(run, call.caller.composite, call.access === CAS_ABORT ? writeAbort : writeCommit);
+  return sendReply(run, call, outcome);
+}
+
+export function replyArrives(run: Run, call: LogCall, reply: Reply): Reply | undefined {
+  if (!isAwaited(call)) return undefined;
+  run.world.steps++;
+  run.narrate?.(`log reply to ${call.caller.name}`);
+  return reply;
+}
+
+const isAwaited = (call: LogCall): boolean => !call.caller.party.isDown && call.caller.awaitedCall === call;
+
+function reachesLog({ world, rules }: Run, { caller, fault }: LogCall): boolean {
+  /** CEF-LOG-08: in this profile the coordinator's own journal replaces the log, and children cannot ask it. */
+  if (rules.profile === 'mitigation_nocdl' && caller.machine === 'child') return false;
+  return fault !== 'log request lost' && world.now >= caller.party.noLogUntil;
+}
+
+// ---- the log --------------------------------------------------------------------------------------------------------
+
+/** Some drafts let the log check a COMMIT, so the event says what such a check would find. */
+function eventAtLog(run: Run, { caller, access, fault }: LogCall): MachineEvent {
+  const { log } = run.events;
+  const node = fault === 'log replica answers' ? log.replica : log.primary;
+  if (access === READ) return node.read;
+  if (access === CAS_ABORT) return node.abort;
+  if (caller.machine === 'child') return log.commitByChild;
+  if (access === CAS_COMMIT_GUARDED && caller.composite.isHandleRevoked) return log.commitRevoked;
+  return run.haveEnoughPromised(caller.composite) ? node.commit : log.commitUnproven;
+}
+
+/** A faulty log keeps composites that have the same id in one register, which is that of the first. */
+const sharesRegister = ({ scenario, rules }: Run): boolean => scenario.sameId && rules.cdlKey === 'id';
+
+export const ownerOfRegister = (run: Run, composite: Composite): Composite =>
+  sharesRegister(run) ? (run.composites[0] as Composite) : composite;
+
+export function stepLog(run: Run, composite: Composite, event: MachineEvent): Outcome {
+  const owner = ownerOfRegister(run, composite);
+  const { next, operations } = run.compiled.programs.log.step(owner.register, event);
+  owner.register = next;
+  let outcome: Outcome = 'no reply';
+  for (const { type, argument } of operations) {
+    if (type === 'answer') outcome = argument;
+    else if (type === 'later') outcome = 'writes later';
+    else if (type === 'observe') observeRegister(run, argument, composite);
+  }
+  return outcome;
+}
+
+function observeRegister(run: Run, letter: number, composite: Composite): void {
+  observe(run, letter, composite);
+  if (!sharesRegister(run)) return;
+  for (const other of run.composites) {
+    if (other !== composite) observe(run, run.compiled.foreign(letter), other);
+  }
+}
+
+// ---- the reply ------------------------------------------------------------------------------------------------------
+
+function sendReply(run: Run, call: LogCall, outcome: Outcome): Reply | undefined {
+  if (call.fault === 'log reply lost' && outcome === WRITE_WON) observeAt(run, call.caller, run.letters.replyLost);
+  const reply = replyAsHeard(call, outcome);
+  if (run.scenario.logAccess === 'atomic') return isAwaited(call) ? reply : undefined;
+  run.world.schedule(run.world.now + latencyOfReply(run, call), { kind: 'log reply arrives', call, reply });
+  return undefined;
+}
+
+/** A lost reply does not undo what the log has done. The caller only fails to learn of it. */
+function replyAsHeard({ access, fault }: LogCall, outcome: Outcome): Reply {
+  const hasReplied = typeof outcome === 'number';
+  if (!hasReplied || fault === 'log reply lost') return access === READ ? READ_UNKNOWN : WRITE_UNKNOWN;
+  const isRefusedWrite = access !== READ && outcome !== WRITE_WON;
+  return isRefusedWrite && fault === 'log refuses without value' ? WRITE_REFUSED_WITHOUT_VALUE : outcome;
+}
+
+const latencyOfReply = ({ world, timing }: Run, { caller }: LogCall): number =>
+  world.faultAt(caller.party.logReplyPoint)?.delayMs ?? timing.base;
+
+// ---- outages --------------------------------------------------------------------------------------------------------
+
+function beginOutage(run: Run, party: Process, forMs: number): void {
+  const { world } = run;
+  const until = world.endOfOutage(forMs);
+  if (until <= party.noLogUntil) return;
+  if (party.noLogUntil <= world.now) {
+    for (const instance of party.instances) observeAt(run, instance, run.letters.logDown);
+  }
+  party.noLogUntil = until;
+  world.schedule(until, { kind: 'log outage ends', party });
+}
+
+function beginOutageForAll(run: Run, forMs: number): void {
+  for (const party of run.parties) {
+    if (party.role === 'sink' || run.coordinators.includes(party)) beginOutage(run, party, forMs);
+  }
+}
+
+/** An outage ends, unless a longer one has begun meanwhile. */
+export function endOutage(run: Run, party: Process): void {
+  if (party.noLogUntil > run.world.now) return;
+  party.lastExcuseAt = run.world.now;
+  run.narrate?.(`log reachable again for ${party.name}`);
+  for (const instance of party.instances) observeAt(run, instance, run.letters.logUp);
+}
+
+/** This happens to at most one party. Another one must still reach the log, or no reading of the assumption A6 holds. */
+function cutOffForGood(run: Run, party: Process): void {
+  if (run.isLogGone) return;
+  run.isLogGone = true;
+  party.noLogUntil = Number.POSITIVE_INFINITY;
+  for (const instance of party.instances) {
+    observeAt(run, instance, run.letters.logDown);
+    observeAt(run, instance, run.letters.logGone);
+  }
+}

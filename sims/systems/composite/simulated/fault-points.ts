@@ -1,0 +1,29 @@
+/** Where a run of a composite asks for faults, besides the world's messages and steps, and what the answers may be. */
+import type { Poke } from '../../../composite/mishaps.ts';
+import type { AT_LOG_CALL, AT_SINK, TimedFault } from '../plan-entries.ts';
+
+export const POINT = {
+  logCall: (party: string): string => `log call of ${party}`,
+  logReply: (party: string): string => `log reply to ${party}`,
+  timer: (party: string, timer: string): string => `timer ${timer} of ${party}`,
+  prepare: (child: string): string => `prepare at ${child}`,
+  post: (child: string): string => `post at ${child}`,
+  /** A coordinator begins a composite, and one of the two is not the first. */
+  laterStart: 'later start',
+  /** A fault from outside takes two questions: how long until the next one of its class, and then what it is. */
+  waitFor: (faultClass: Poke): string => `wait for ${faultClass}`,
+  outside: (faultClass: Poke): string => `outside ${faultClass}`,
+} as const;
+
+export type LogFault = Readonly<
+  | { fault: (typeof AT_LOG_CALL)[number] | 'log gone' }
+  | { fault: 'log request delayed'; delayMs: number }
+  | { fault: 'log unreachable' | 'log down'; forMs: number }
+>;
+
+export type ClockSkew = Readonly<{ fault: 'clock skew'; factor: number }>;
+export type PrepareFault = Readonly<{ fault: (typeof AT_SINK)[number] }>;
+export type PostFault = Readonly<{ fault: 'post refused' }>;
+
+/** Without `composite`, it concerns the first one. */
+export type OutsideFault = Readonly<{ fault: TimedFault['fault']; child?: string | undefined; composite?: number }>;

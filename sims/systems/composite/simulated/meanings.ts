@@ -1,0 +1,72 @@
+/** What an observation means to the simulator itself: it may keep the run going, or start one of the draft's time bounds. */
+import type { ObservationBody } from '../../../../model/observation.ts';
+import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
+import type { Bound } from './parties.ts';
+
+/** Observations that show that a run still makes progress. Retries, repeated reads and repeated decisions do not. */
+const PROGRESS: ReadonlySet<string> = new Set([
+  'rejected',
+  'tombstone',
+  'vote.received',
+  'log.effective',
+  'posted',
+  'released',
+  'dropped',
+  'cannot.post',
+  'posting',
+  'revoked',
+  'operator.act',
+  'effect.changed',
+  'compensation.issued',
+  'compensation.posted',
+  'receipt',
+  'declared',
+  'crashed',
+  'restarted',
+  'log.down',
+  'log.up',
+]);
+
+interface Meaning {
+  readonly isProgress: boolean;
+  readonly startsBound: Bound | undefined;
+}
+
+function isProgress(body: ObservationBody): boolean {
+  if (body.type === 'prepared') return body.repeat !== true;
+  return body.type === 'timer.fired' ? body.timer === 'reservation' : PROGRESS.has(body.type);
+}
+
+function boundStartedBy(body: ObservationBody): Bound | undefined {
+  if (body.type === 'prepared' && body.readOnly !== true) return 'T_abort';
+  if (body.type === 'log.effective' && body.value === 'COMMIT') return 'T_close';
+  return body.type === 'held' ? 'T_hold' : undefined;
+}
+
+/** The meaning of each letter of a draft, computed when it is first needed. */
+export class Meanings {
+  private readonly letters: CompiledDraft['letters'];
+  private readonly known: Meaning[] = [];
+
+  constructor({ letters }: CompiledDraft) {
+    this.letters = letters;
+  }
+
+  of(letter: number): Meaning {
+    if (letter >= this.known.length) this.learnNewLetters();
+    return this.known[letter] as Meaning;
+  }
+
+  private learnNewLetters(): void {
+    for (const { body } of this.letters.slice(this.known.length))
+      this.known.push({ isProgress: isProgress(body), startsBound: boundStartedBy(body) });
+  }
+}
+
+const byDraft = new WeakMap<CompiledDraft, Meanings>();
+
+export function meaningsOf(compiled: CompiledDraft): Meanings {
+  const meanings = byDraft.get(compiled) ?? new Meanings(compiled);
+  byDraft.set(compiled, meanings);
+  return meanings;
+}

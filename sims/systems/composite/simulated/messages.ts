@@ -1,0 +1,91 @@
+/** A message arrives. For a sink, this is also where its handle is checked and where its provider may refuse. */
+import type { EventObject } from '../../../../model/machine/setup.ts';
+import type { Verification } from '../../../../model/names.ts';
+import { PREPARE_MESSAGE, PREPARE_RETRY } from '../../../composite/compiled-draft.ts';
+import type { MachineEvent } from '../../../simulator/parties.ts';
+import { startBound } from './bounds.ts';
+import { observe } from './observations.ts';
+import type { Instance } from './parties.ts';
+import { react, step } from './reactions.ts';
+import type { Run } from './run.ts';
+
+export function deliverToLeg(run: Run, leg: Instance, message: MachineEvent): void {
+  const sender = leg.composite.children[leg.child];
+  run.narrate?.(`message to ${leg.party.name} about ${sender?.name}: ${inWords(run.compiled.leg.events[message])}`);
+  react(run, leg, message);
+}
+
+export function deliverToChild(run: Run, child: Instance, message: MachineEvent): void {
+  const isPrepare = message === PREPARE_MESSAGE || message === PREPARE_RETRY;
+  const event = isPrepare ? verdictOnPrepare(run, child, message) : verdictOfProvider(run, child, message);
+  run.narrate?.(`message to ${child.name}: ${inWords(run.compiled.child.events[event])}`);
+  if (isPrepare) {
+    observe(run, run.letters.prepareReceived(event), child.composite, child.child);
+    startBound(run, 'T_prepare', child.composite, child.child);
+    if (waitsForLock(run, child)) run.world.deliverIn(run.timing.retry, child, message);
+    else step(run, child, event);
+    return;
+  }
+  const isDecision = run.letters.decisionReceived(event) >= 0;
+  if (!isDecision) {
+    step(run, child, event);
+    return;
+  }
+  takeDecision(run, child, event);
+  /** A faulty sink (PY-01a) applies a decision to whatever is pending. */
+  if (run.rules.decisionFor === 'whatever_is_pending') {
+    for (const other of othersAtSink(child)) takeDecision(run, other, event);
+  }
+}
+
+function takeDecision(run: Run, child: Instance, decision: MachineEvent): void {
+  observe(run, run.letters.decisionReceived(decision), child.composite, child.child);
+  step(run, child, decision);
+}
+
+const othersAtSink = (child: Instance): readonly Instance[] => child.party.instances.filter((each) => each !== child);
+
+/** A faulty sink (M-16) has one lock for all its composites, which a child in HOLD keeps. */
+const waitsForLock = (run: Run, child: Instance): boolean =>
+  run.rules.locks === 'per_sink' && othersAtSink(child).some((other) => run.hasTag(other, 'in_hold'));
+
+const verificationOf = ({ act }: Run, { child }: Instance): Verification =>
+  act.children[child]?.verification as Verification;
+
+/** The event that a prepare becomes, once the sink has checked the handle and asked its provider. */
+function verdictOnPrepare(run: Run, child: Instance, message: MachineEvent): MachineEvent {
+  const { verdicts, presented, refused, atOnce, again } = run.events.child.prepare;
+  const fault = run.world.faultAt(child.party.preparePoint)?.fault;
+  if (fault === 'store down') return verdicts['EF-081'];
+  if (fault === 'other effect presented') return presented['other effect'];
+  if (fault === 'other list presented') return presented['other list'];
+  if (fault === 'composite handle presented') return presented['composite handle'];
+  /** A wrong handle is refused with its own code, whatever the provider would do. */
+  if (child.isRevoked) return presented['revoked handle'];
+  const verification = verificationOf(run, child);
+  if (verification !== 'ok') return verdicts[verification];
+  if (fault === 'prepare refused') return refused;
+  if (fault === 'provider posts at once') return atOnce;
+  return message === PREPARE_RETRY ? again : verdicts.ok;
+}
+
+/** A provider may refuse a compensation, or a post that had no prepare. Any other message stays as it is. */
+function verdictOfProvider(run: Run, child: Instance, message: MachineEvent): MachineEvent {
+  const { refusals, attempt, attemptAgain, attemptRefused } = run.events.child;
+  const refusal = refusals[message];
+  if (refusal === undefined) return message;
+  const isRefused = run.world.faultAt(child.party.postPoint) !== undefined;
+  /** A sink that posts immediately must verify the handle too (CEF-PRE-05, CEF-DIG-24). */
+  const isAttempt = message === attempt || message === attemptAgain;
+  const isHandleValid = !child.isRevoked && verificationOf(run, child) === 'ok';
+  if (isAttempt && !isHandleValid) return attemptRefused;
+  return isRefused ? refusal : message;
+}
+
+function inWords(event: EventObject | undefined): string {
+  const { type, ...rest } = (event ?? { type: 'nothing' }) as Readonly<Record<string, unknown>>;
+  const values = Object.entries(rest)
+    .filter(([name, value]) => !(name === 'presented' && value === 'bound'))
+    .map(([name, value]) => `${name} ${String(value)}`);
+  return values.length === 0 ? String(type) : `${String(type)} (${values.join(', ')})`;
+}

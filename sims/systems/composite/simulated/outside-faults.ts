@@ -1,0 +1,93 @@
+/**
+ * Faults that happen at some moment, whatever the parties are doing: revocations, operators, attackers, and faults of the log's storage.
+ * A correct machine ignores or survives them.
+ */
+import { POKE_WORDS } from '../../../composite/mishaps.ts';
+import { FAULT_CLASSES } from '../../../composite/scenario.ts';
+import type { MachineEvent } from '../../../simulator/parties.ts';
+import { NO_CAUSE } from '../../../simulator/world.ts';
+import { stepLog } from './decision-log.ts';
+import type { OutsideFault } from './fault-points.ts';
+import { observe } from './observations.ts';
+import type { Composite, Instance } from './parties.ts';
+import { react, step } from './reactions.ts';
+import type { OutsideSource, Run } from './run.ts';
+
+export function scheduleOutsideFault({ world, timing }: Run, source: OutsideSource): void {
+  const wait = world.faultAt(source.waitPoint);
+  if (wait === undefined) return;
+  const dueAt = world.now + wait.delayMs;
+  if (dueAt < timing.heal) world.schedule(dueAt, { kind: 'outside fault', source }, NO_CAUSE);
+}
+
+export function injectOutsideFault(run: Run, source: OutsideSource): void {
+  run.world.steps++;
+  run.narrate?.(POKE_WORDS[source.faultClass]);
+  const due = run.world.faultAt(source.point);
+  if (due !== undefined && carryOut(run, due)) run.listeners.counters.strike(FAULT_CLASSES.indexOf(source.faultClass));
+  scheduleOutsideFault(run, source);
+}
+
+/** Returns false if the fault has no effect, because its target is down or the draft has no such act. */
+function carryOut(run: Run, due: OutsideFault): boolean {
+  const { events, letters } = run;
+  const composite = run.composites[due.composite ?? 0] as Composite;
+  /** Only the faults that name a child use it. */
+  const child = composite.children.find(({ party }) => party.name === due.child) as Instance;
+  switch (due.fault) {
+    case 'undo with a used handle':
+      return stepIfUp(run, child, events.child.undo) && stepIfUp(run, child, events.child.unverifiedCompensation);
+    case 'effect changed':
+      return stepIfUp(run, child, events.child.effectChanged);
+    case 'early abort':
+      return stepIfUp(run, child, events.child.impatient);
+    case 'legal stop':
+      return stopByLaw(run, child);
+    case 'child handle revoked':
+      observe(run, letters.childRevoked, composite, child.child);
+      child.isRevoked = true;
+      stepIfUp(run, child, events.child.revoked);
+      return true;
+    case 'composite handle revoked':
+      observe(run, letters.handleRevoked, composite);
+      composite.isHandleRevoked = true;
+      for (const coordinator of run.coordinators.filter(({ isDown }) => !isDown))
+        react(run, composite.at(coordinator), events.head.handleRevoked);
+      return true;
+    case 'operator aborts':
+    case 'operator decides': {
+      const commits = due.fault === 'operator decides' && run.haveEnoughPromised(composite);
+      run.operatorTarget = child.child;
+      step(run, composite.at(run.operator), commits ? events.operator.commit : events.operator.abort);
+      return true;
+    }
+    case 'log restarts':
+      for (const each of run.composites) {
+        observe(run, letters.logCrashed, each);
+        stepLog(run, each, events.log.crash);
+      }
+      return true;
+    case 'log collects old decisions':
+      stepLog(run, composite, events.log.collect);
+      return true;
+    default: {
+      const head = composite.at(run.coordinator);
+      const actor = due.child === undefined ? head : (head.legs[child.child] as Instance);
+      return run.rules.coordinator === 'rogue' && stepIfUp(run, actor, events.rogue[due.fault]);
+    }
+  }
+}
+
+function stepIfUp(run: Run, instance: Instance, event: MachineEvent): boolean {
+  if (instance.party.isDown) return false;
+  step(run, instance, event);
+  return true;
+}
+
+function stopByLaw(run: Run, child: Instance): boolean {
+  if (child.party.isDown || (run.scenario.stopsOnlyPromises && !run.hasPromised(child))) return false;
+  child.composite.wasStopped = true;
+  observe(run, run.letters.stopped, child.composite, child.child);
+  step(run, child, run.events.child.stop);
+  return true;
+}

@@ -1,0 +1,170 @@
+/**
+ * Who takes part in a run of composites, and what each remembers. A *process* is a coordinator, a sink or the operator. It hosts one
+ * *instance* of its machine for each composite, so a crash affects all of them.
+ */
+import type { BOUNDS } from '../../../../model/names.ts';
+import type { Group } from '../../../../model/outputs.ts';
+import type { Side } from '../../../composite/engine-letters.ts';
+import type { MachineProgram } from '../../../composite/machine-program.ts';
+import { type Crash, type Delay, type FaultPoint, stepOf } from '../../../simulator/faults.ts';
+import { type Actor, type Link, type Party, Timer } from '../../../simulator/parties.ts';
+import { type ClockSkew, type LogFault, POINT, type PostFault, type PrepareFault } from './fault-points.ts';
+
+/** Stands for the child in an observation that is about the whole composite. */
+export const NO_CHILD = -1;
+
+export type Bound = (typeof BOUNDS)[number];
+/** A set of bounds, with one bit for each. */
+export type BoundBits = number;
+
+interface ProcessOptions extends Pick<Process, 'name' | 'role' | 'side' | 'restarts' | 'durations'> {
+  readonly timers: readonly string[];
+  point<Fault>(name: string): FaultPoint<Fault>;
+}
+
+export class Process implements Party {
+  readonly name: string;
+  readonly role: 'coordinator' | 'sink' | 'operator';
+  readonly side: Side;
+  readonly restarts: boolean;
+  /** How long each timer of the draft lasts here, in ms. */
+  readonly durations: readonly number[];
+  /** One for each composite. Those of a coordinator are its heads. */
+  readonly instances: Instance[] = [];
+
+  readonly crashPoint: FaultPoint<Crash>;
+  readonly logCallPoint: FaultPoint<LogFault>;
+  readonly logReplyPoint: FaultPoint<Delay>;
+  readonly timerPoints: readonly FaultPoint<ClockSkew>[];
+  readonly preparePoint: FaultPoint<PrepareFault>;
+  readonly postPoint: FaultPoint<PostFault>;
+
+  isDown = false;
+  crashes = 0;
+  cutOffUntil = 0;
+  noLogUntil = 0;
+  /** The last event that excuses a delay: a restart, the return of the log, or a reply of the log. */
+  lastExcuseAt = 0;
+
+  constructor({ name, role, side, restarts, durations, timers, point }: ProcessOptions) {
+    this.name = name;
+    this.role = role;
+    this.side = side;
+    this.restarts = restarts;
+    this.durations = durations;
+    /** A plan cannot name the operator, so "operator" in a plan is a child of that name. */
+    const inPlans = role === 'operator' ? '' : name;
+    this.crashPoint = point(stepOf(inPlans));
+    this.logCallPoint = point(POINT.logCall(inPlans));
+    this.logReplyPoint = point(POINT.logReply(inPlans));
+    this.timerPoints = timers.map((timer) => point(POINT.timer(inPlans, timer)));
+    this.preparePoint = point(POINT.prepare(inPlans));
+    this.postPoint = point(POINT.post(inPlans));
+  }
+
+  reset(): void {
+    this.isDown = false;
+    this.crashes = 0;
+    this.cutOffUntil = 0;
+    this.noLogUntil = 0;
+    this.lastExcuseAt = 0;
+    for (const instance of this.instances) instance.reset();
+  }
+}
+
+/** A read or a write of the decision log that is under way. */
+export interface LogCall {
+  readonly caller: Instance;
+  /** One of `ACCESSES`. */
+  readonly access: number;
+  readonly fault: LogFault['fault'] | undefined;
+}
+
+type InstanceOptions = Pick<Instance, 'machine' | 'program' | 'party' | 'composite' | 'child' | 'firstState'>;
+
+/** A coordinator is a *head*, which decides, with one *leg* for each child, which exchanges messages with that child. */
+export class Instance implements Actor {
+  readonly machine: 'head' | 'leg' | 'child' | 'operator';
+  readonly program: MachineProgram;
+  readonly party: Process;
+  readonly composite: Composite;
+  /** For a child and its legs, the child's place in the act. Otherwise `NO_CHILD`. */
+  readonly child: number;
+  readonly firstState: number;
+  readonly timers: readonly Timer<Instance>[];
+  /** A leg has a link to its child. A child has one to each coordinator, because it cannot tell them apart. */
+  readonly links: Link<Instance>[] = [];
+  /** Only a head has legs. */
+  readonly legs: Instance[] = [];
+
+  state = 0;
+  /** The call whose reply it would still hear. */
+  awaitedCall: LogCall | undefined;
+  watchedBounds: BoundBits = 0;
+  /** Of a head: no condition on its legs moves it, and nothing has changed since that was checked. */
+  isAtRest = false;
+  /** Of a child: its own handle is revoked. */
+  isRevoked = false;
+
+  constructor({ machine, program, party, composite, child, firstState }: InstanceOptions) {
+    this.machine = machine;
+    this.program = program;
+    this.party = party;
+    this.composite = composite;
+    this.child = child;
+    this.firstState = firstState;
+    const hasTimers = machine === 'head' || machine === 'child';
+    this.timers = hasTimers ? party.durations.map((_, index) => new Timer(this, index)) : [];
+  }
+
+  /** The first composite is not named. */
+  get name(): string {
+    return this.composite.index === 0 ? this.party.name : `${this.party.name} in ${this.composite.name}`;
+  }
+
+  reset(): void {
+    this.state = this.firstState;
+    this.awaitedCall = undefined;
+    this.watchedBounds = 0;
+    this.isAtRest = false;
+    this.isRevoked = false;
+    for (const leg of this.legs) leg.state = leg.firstState;
+  }
+}
+
+export class Composite {
+  readonly index: number;
+  readonly name: string;
+  readonly children: Instance[] = [];
+  /** The required children that can prepare. */
+  readonly preparing: Instance[] = [];
+
+  /** The state of the log's machine for this composite. */
+  register = 0;
+  hasCoordinatorWritten = false;
+  isHandleRevoked = false;
+  /** A promise was broken by force, so the assumption A4 does not hold. */
+  wasStopped = false;
+
+  constructor(index: number, name: string) {
+    this.index = index;
+    this.name = name;
+  }
+
+  add(child: Instance, group: Group): void {
+    this.children.push(child);
+    if (group === 'preparing') this.preparing.push(child);
+  }
+
+  /** Its head at a coordinator, or its child at a sink. */
+  at(party: Process): Instance {
+    return party.instances[this.index] as Instance;
+  }
+
+  reset(): void {
+    this.register = 0;
+    this.hasCoordinatorWritten = false;
+    this.isHandleRevoked = false;
+    this.wasStopped = false;
+  }
+}

@@ -1,0 +1,103 @@
+/**
+ * A machine reacts to an event, and its outputs are carried out: observations go to the monitors, messages to the network, calls to the
+ * log, and timers to the clock.
+ */
+import { MachineRefused } from '../../../../model/machine/table.ts';
+import type { Operation } from '../../../composite/machine-program.ts';
+import { SECOND } from '../../../composite/engine-letters.ts';
+import type { FaultPoint } from '../../../simulator/faults.ts';
+import type { MachineEvent, Timer } from '../../../simulator/parties.ts';
+import { callLog } from './decision-log.ts';
+import type { ClockSkew } from './fault-points.ts';
+import { observe, observeAt } from './observations.ts';
+import type { Instance } from './parties.ts';
+import type { Run } from './run.ts';
+
+/** A head that takes more steps than this without a new event is in a loop. */
+const MOST_STEPS_TO_REST = 64;
+
+/** One step, after which a coordinator also reacts to what now holds of its legs. An event is undefined if the machine has none such. */
+export function react(run: Run, instance: Instance, event: MachineEvent | undefined): void {
+  if (event === undefined) return;
+  step(run, instance, event);
+  if (instance.party.role === 'coordinator') bringToRest(run, headOf(instance));
+}
+
+export function step(run: Run, instance: Instance, event: MachineEvent): void {
+  const { next, operations } = instance.program.step(instance.state, event);
+  if (next !== instance.state && instance.party.role === 'coordinator') headOf(instance).isAtRest = false;
+  instance.state = next;
+  /** This is the hottest loop of a run, and an index is faster than an iterator. */
+  for (let place = 0; place < operations.length; place++) {
+    const { type, argument } = operations[place] as Operation;
+    switch (type) {
+      case 'observe':
+        report(run, instance, argument);
+        break;
+      case 'send':
+        send(run, instance, argument);
+        break;
+      case 'tell':
+        tellLegs(run, instance, argument);
+        break;
+      case 'call':
+        callLog(run, instance, argument);
+        break;
+      case 'start':
+      case 'resume':
+        setTimer(run, instance.timers[argument] as Timer<Instance>, type);
+        break;
+      case 'disarm':
+        instance.timers[argument]?.stop();
+        break;
+    }
+  }
+}
+
+const headOf = ({ composite, party }: Instance): Instance => composite.at(party);
+
+/** Tells a head each condition on its legs that holds and that it handles, until none is left. */
+function bringToRest(run: Run, head: Instance): void {
+  for (let steps = 0; !head.isAtRest; steps++) {
+    if (steps === MOST_STEPS_TO_REST) throw new MachineRefused('coordinator-head: it never comes to rest');
+    const event = run.folds.next(head.state, head.legs);
+    if (event === undefined) head.isAtRest = true;
+    else step(run, head, event);
+  }
+}
+
+function report(run: Run, { party, composite, child }: Instance, letter: number): void {
+  const ownLetter = party === run.secondCoordinator ? run.compiled.bySecond(letter, SECOND) : letter;
+  observe(run, ownLetter, composite, party === run.operator ? run.operatorTarget : child);
+}
+
+function send({ world, operatorTarget }: Run, sender: Instance, message: MachineEvent): void {
+  /** There is no network between an operator and the sink. */
+  if (sender.machine === 'operator') world.deliverIn(0, sender.composite.children[operatorTarget] as Instance, message);
+  /** Each copy is caused by the sender's observation, and not by what has happened to the copy before it. */
+  const cause = world.latestObservation;
+  for (const link of sender.links) world.send(link, message, cause);
+}
+
+function tellLegs(run: Run, head: Instance, order: MachineEvent): void {
+  for (const child of run.addressees[order] as readonly number[]) step(run, head.legs[child] as Instance, order);
+}
+
+/** A timer that is resumed keeps the deadline that it had before, also over a crash. */
+function setTimer(run: Run, timer: Timer<Instance>, mode: 'start' | 'resume'): void {
+  const { world } = run;
+  const duration = timer.owner.party.durations[timer.index] as number;
+  if (duration === Number.POSITIVE_INFINITY) return;
+  const dueAt = mode === 'resume' ? Math.max(world.now, timer.dueAt) : world.now + onOwnClock(run, timer, duration);
+  world.startTimer(timer, dueAt);
+}
+
+function onOwnClock(run: Run, { owner, index }: Timer<Instance>, duration: number): number {
+  const skew = run.world.faultAt(owner.party.timerPoints[index] as FaultPoint<ClockSkew>);
+  if (skew === undefined) return duration;
+  if (skew.factor > 1) run.hasSlowClock = true;
+  observeAt(run, owner, run.letters.skewed);
+  /** Whole tenths keep the product exact. */
+  const tenths = Math.round(10 * skew.factor);
+  return Math.max(1, Math.round((duration * tenths) / 10));
+}

@@ -1,0 +1,209 @@
+/** The parties of an act, set up in a world, and what they share during a run. */
+import { foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
+import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
+import { startOfChild } from '../../../../model/composite/machines.ts';
+import { PROMISED } from '../../../../model/composite/promise-status.ts';
+import { addresseesOf, type Group } from '../../../../model/outputs.ts';
+import { type Act, compositeName, groupOf } from '../../../composite/act.ts';
+import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
+import { type EngineLetters, engineLettersOf, SECOND, SIDE, type Side } from '../../../composite/engine-letters.ts';
+import { POKE_WORDS, type Poke } from '../../../composite/mishaps.ts';
+import type { Scenario } from '../../../composite/scenario.ts';
+import { type Delay, type FaultPoint, type Faults, messageOn } from '../../../simulator/faults.ts';
+import { type Protocol, World } from '../../../simulator/world.ts';
+import type { Simulation } from '../../../system.ts';
+import { type OutsideFault, POINT } from './fault-points.ts';
+import { Folds } from './folds.ts';
+import { type MachineEvents, machineEventsOf } from './machine-events.ts';
+import { type Meanings, meaningsOf } from './meanings.ts';
+import { Observed } from './observed.ts';
+import { type Bound, Composite, Instance, type LogCall, NO_CHILD, Process } from './parties.ts';
+import { type Timing, timingOf } from './timing.ts';
+
+/** One class of faults from outside, such as revocations. */
+export interface OutsideSource {
+  readonly faultClass: Poke;
+  readonly waitPoint: FaultPoint<Delay>;
+  readonly point: FaultPoint<OutsideFault>;
+}
+
+/** What happens besides the world's messages, timers and restarts. */
+export type CompositeEvent = Readonly<
+  | { kind: 'start'; head: Instance }
+  | { kind: 'log request arrives' | 'log writes late'; call: LogCall }
+  | { kind: 'log reply arrives'; call: LogCall; reply: number }
+  | { kind: 'log outage ends'; party: Process }
+  | { kind: 'outside fault'; source: OutsideSource }
+  | { kind: 'bound is due'; instance: Instance; bound: Bound }
+  | { kind: 'sweep'; composite: Composite }
+>;
+
+type Listeners = Pick<Simulation, 'counters' | 'recorder' | 'narrator'>;
+
+export class Run {
+  readonly compiled: CompiledDraft;
+  readonly rules: CompiledDraft['draft']['rules'];
+  readonly act: Act;
+  readonly scenario: Scenario;
+  readonly timing: Timing;
+  readonly world: World<Instance, CompositeEvent>;
+  readonly listeners: Listeners;
+  readonly events: MachineEvents;
+  readonly letters: EngineLetters;
+  readonly meanings: Meanings;
+  readonly folds: Folds;
+  readonly observed: Observed;
+
+  /** Whether the scenario has made the last child optional. It does so only if no child is dispensable by rule. */
+  readonly isLastOptional: boolean;
+  /** The group of each child. */
+  readonly groups: readonly Group[];
+  /** For each order of a head, as an event of a leg: the places of the children whose legs get it. */
+  readonly addressees: readonly (readonly number[])[];
+  /** The coordinator, the sinks, the second coordinator and the operator. */
+  readonly parties: Process[] = [];
+  readonly coordinator: Process;
+  readonly sinks: readonly Process[];
+  readonly secondCoordinator: Process;
+  readonly operator: Process;
+  /** The one or two coordinators that take part in this scenario. */
+  readonly coordinators: readonly Process[];
+  readonly composites: readonly Composite[];
+  readonly laterStartPoint: FaultPoint<Delay>;
+  readonly outsideSources: readonly OutsideSource[];
+  private readonly promisesNeeded: number;
+
+  /** Some party will never reach the log again. */
+  isLogGone = false;
+  hasSlowClock = false;
+  /** The place of the child that the operator's act is about. */
+  operatorTarget = 0;
+
+  constructor(
+    compiled: CompiledDraft,
+    act: Act,
+    scenario: Scenario,
+    owner: Protocol<Instance, CompositeEvent> & Listeners,
+  ) {
+    this.compiled = compiled;
+    this.rules = compiled.draft.rules;
+    this.act = act;
+    this.scenario = scenario;
+    this.timing = timingOf(act, scenario, compiled.draft.written?.timers);
+    const { base, heal, quietWindow } = this.timing;
+    this.world = new World(
+      {
+        latency: base,
+        faultsEndAt: heal,
+        outagesEndAt: heal,
+        quietAfter: quietWindow,
+        maximumSteps: scenario.maximumEvents,
+      },
+      owner,
+    );
+    this.listeners = owner;
+    this.events = machineEventsOf(compiled);
+    this.letters = engineLettersOf(compiled);
+    this.meanings = meaningsOf(compiled);
+    this.observed = new Observed(compiled, scenario.composites, act.children.length);
+
+    const declaredGroups = act.children.map(groupOf);
+    this.isLastOptional = scenario.optional && act.joinRule === 'ALL_REQUIRED' && act.children.length > 1;
+    this.groups = this.isLastOptional ? declaredGroups.with(-1, 'optional') : declaredGroups;
+    this.addressees = compiled.leg.events.map(({ type }) => this.childrenIn(addresseesOf(type)));
+    const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
+    this.promisesNeeded = leastOf(joinRule, this.preparingCount);
+    this.folds = new Folds(compiled, foldsIn(compiled.draft, joinRule), this.groups);
+
+    this.coordinator = this.addParty('coordinator', 'coordinator', SIDE.coordinator);
+    this.sinks = act.children.map(({ child }) => this.addParty(child, 'sink', SIDE.child));
+    this.secondCoordinator = this.addParty(SECOND, 'coordinator', SIDE.secondCoordinator);
+    this.operator = this.addParty('operator', 'operator', SIDE.operator);
+    this.coordinators = [this.coordinator, this.secondCoordinator].slice(0, scenario.coordinators);
+    this.composites = Array.from({ length: scenario.composites }, (_, index) => this.addComposite(index));
+    this.laterStartPoint = this.world.point(POINT.laterStart);
+    this.outsideSources = (Object.keys(POKE_WORDS) as Poke[]).map((faultClass) => ({
+      faultClass,
+      waitPoint: this.world.point(POINT.waitFor(faultClass)),
+      point: this.world.point(POINT.outside(faultClass)),
+    }));
+  }
+
+  reset(faults: Faults): void {
+    this.world.reset(faults);
+    this.listeners.recorder?.clear();
+    for (const party of this.parties) party.reset();
+    for (const composite of this.composites) composite.reset();
+    this.isLogGone = false;
+    this.hasSlowClock = false;
+    this.operatorTarget = 0;
+  }
+
+  /** Names the event that happens now. It is undefined unless a reader wants that, so `narrate?.(…)` builds no string in vain. */
+  get narrate(): ((what: string) => void) | undefined {
+    return this.listeners.narrator === undefined ? undefined : this.tellNarrator;
+  }
+
+  private readonly tellNarrator = (what: string): void => this.listeners.narrator?.stimulus(this.world.now, what);
+
+  hasTag(child: Instance, tag: string): boolean {
+    return this.compiled.child.tags[child.state]?.has(tag) === true;
+  }
+
+  hasPromised(child: Instance): boolean {
+    return this.hasTag(child, PROMISED) || this.hasTag(child, NOTHING_TO_POST);
+  }
+
+  /** Whether enough children have promised for the join rule: all that can prepare, or fewer for a quorum. */
+  haveEnoughPromised({ preparing }: Composite): boolean {
+    return preparing.filter((child) => this.hasPromised(child)).length >= this.promisesNeeded;
+  }
+
+  private childrenIn(groups: readonly Group[]): readonly number[] {
+    return [...this.groups.keys()].filter((place) => groups.includes(this.groups[place] as Group));
+  }
+
+  private get preparingCount(): number {
+    return this.childrenIn(['preparing']).length;
+  }
+
+  private addParty(name: string, role: Process['role'], side: Side): Process {
+    const party = new Process({
+      name,
+      role,
+      side,
+      restarts: role === 'sink' || this.scenario.coordinatorReturns,
+      timers: this.compiled.timers,
+      durations: this.timing.durations[this.parties.length] ?? [],
+      point: (pointName) => this.world.point(pointName),
+    });
+    this.parties.push(party);
+    return party;
+  }
+
+  private addComposite(index: number): Composite {
+    const { programs, draft } = this.compiled;
+    const composite = new Composite(index, compositeName(this.act, index));
+    const instanceOf = (machine: Instance['machine'], party: Process, child = NO_CHILD, firstState = 0): Instance =>
+      new Instance({ machine, program: programs[machine], party, composite, child, firstState });
+
+    for (const party of [this.coordinator, this.secondCoordinator]) party.instances.push(instanceOf('head', party));
+    this.operator.instances.push(instanceOf('operator', this.operator));
+    for (const [place, sink] of this.sinks.entries()) {
+      const child = instanceOf('child', sink, place, startOfChild(draft, place, this.preparingCount));
+      sink.instances.push(child);
+      composite.add(child, this.groups[place] as Group);
+      for (const coordinator of this.coordinators) {
+        const leg = instanceOf('leg', coordinator, place);
+        composite.at(coordinator).legs.push(leg);
+        this.connect(leg, child);
+        this.connect(child, leg);
+      }
+    }
+    return composite;
+  }
+
+  private connect(from: Instance, to: Instance): void {
+    from.links.push({ from, to, point: this.world.point(messageOn(`${from.party.name} -> ${to.party.name}`)) });
+  }
+}

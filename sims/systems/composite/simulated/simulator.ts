@@ -1,0 +1,238 @@
+/**
+ * Composites in the simulated world: what each event does to the coordinator, the children and the log. A run is a function of the
+ * draft, the act, the scenario and the faults, and of nothing else.
+ */
+import { BOUNDS } from '../../../../model/names.ts';
+import { type Act, misfitOf } from '../../../composite/act.ts';
+import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
+import type { Scenario } from '../../../composite/scenario.ts';
+import type { Choices } from '../../../run/choices.ts';
+import type { Standing } from '../../../run/standing.ts';
+import type { Faults } from '../../../simulator/faults.ts';
+import type { Link, MachineEvent, Timer } from '../../../simulator/parties.ts';
+import type { PlannableSimulation } from '../../../simulator/plan-language.ts';
+import { NO_CAUSE, type Protocol, type VisibleFault } from '../../../simulator/world.ts';
+import { Counters, type RunOutcome, type Simulation } from '../../../system.ts';
+import { hasBoundPassed, startBound } from './bounds.ts';
+import { endOutage, ownerOfRegister, type Reply, replyArrives, requestArrives, writeLate } from './decision-log.ts';
+import { DrawnCompositeFaults } from './drawn-faults.ts';
+import { deliverToChild, deliverToLeg } from './messages.ts';
+import { observe, observeAt } from './observations.ts';
+import { injectOutsideFault } from './outside-faults.ts';
+import { type Bound, type Composite, type Instance, type LogCall, NO_CHILD, type Process } from './parties.ts';
+import { react, step } from './reactions.ts';
+import { type CompositeEvent, Run } from './run.ts';
+import { beginRun, endRun, issuedLetterOf } from './run-ends.ts';
+
+const LETTERS_OF_FAULTS = { partition: 'cutOff', 'message lost': 'lost', 'message duplicated': 'repeated' } as const;
+
+export class Simulator implements PlannableSimulation, Protocol<Instance, CompositeEvent> {
+  readonly compiled: CompiledDraft;
+  readonly act: Act;
+  readonly scenario: Scenario;
+  readonly violatedAt: Int32Array;
+  counters: Counters;
+  recorder: Simulation['recorder'];
+  narrator: Simulation['narrator'];
+  private readonly current: Run;
+  private readonly issuedLetter: number;
+  private adapter: DrawnCompositeFaults | undefined;
+
+  constructor(compiled: CompiledDraft, act: Act, scenario: Scenario) {
+    const misfit = misfitOf(act, compiled.draft.rules.profile);
+    if (misfit !== undefined) throw new RangeError(`${misfit.pointer}: ${misfit.reason}`);
+    this.compiled = compiled;
+    this.act = act;
+    this.scenario = scenario;
+    this.counters = new Counters(compiled.monitors.length);
+    this.current = new Run(compiled, act, scenario, this);
+    this.issuedLetter = issuedLetterOf(this.current);
+    this.violatedAt = this.current.observed.violatedAt;
+  }
+
+  /** Runs until only retries are left, or until the limit of steps. */
+  runUnder(faults: Faults): RunOutcome {
+    const run = this.current;
+    run.reset(faults);
+    beginRun(run, this.issuedLetter);
+    const quiet = run.world.run() === 'quiet';
+    endRun(run, quiet);
+    /** No party depends on the monitors, so they run over all observations at the end. */
+    const violated = run.observed.judge(run.world.observations, this.counters);
+    return { violated, events: run.world.steps, quiet, hash: run.observed.hash };
+  }
+
+  // ---- events -------------------------------------------------------------------------------------------------------
+
+  onMessage(to: Instance, message: MachineEvent): void {
+    const run = this.current;
+    run.world.steps++;
+    if (to.machine === 'child') deliverToChild(run, to, message);
+    else deliverToLeg(run, to, message);
+    this.crashIfDue(to.party);
+  }
+
+  onTimer(timer: Timer<Instance>): void {
+    const run = this.current;
+    const { owner, index } = timer;
+    timer.stop();
+    run.world.steps++;
+    run.narrate?.(`timer ${this.compiled.timers[index]} of ${owner.name}`);
+    observe(run, run.letters.timerFired(owner.party.side, index), owner.composite, owner.child);
+    const { timers } = owner.machine === 'child' ? run.events.child : run.events.head;
+    react(run, owner, timers[index]);
+    this.crashIfDue(owner.party);
+  }
+
+  onEvent(event: CompositeEvent): void {
+    const run = this.current;
+    switch (event.kind) {
+      case 'start':
+        this.start(event.head);
+        break;
+      case 'log request arrives':
+        this.hearReply(event.call, requestArrives(run, event.call));
+        break;
+      case 'log writes late':
+        this.hearReply(event.call, writeLate(run, event.call));
+        break;
+      case 'log reply arrives':
+        this.hearReply(event.call, replyArrives(run, event.call, event.reply));
+        break;
+      case 'log outage ends':
+        endOutage(run, event.party);
+        break;
+      case 'outside fault':
+        injectOutsideFault(run, event.source);
+        break;
+      case 'bound is due':
+        if (hasBoundPassed(run, event.instance, event.bound)) this.reportBound(event.instance, event.bound);
+        break;
+      case 'sweep':
+        this.sweep(event.composite);
+        break;
+    }
+  }
+
+  onNetworkFault(fault: VisibleFault, { from }: Link<Instance>): void {
+    observeAt(this.current, from.composite.at(from.party), this.current.letters[LETTERS_OF_FAULTS[fault]]);
+  }
+
+  /** A coordinator that is down begins the composite once it is back. */
+  private start(head: Instance): void {
+    const run = this.current;
+    const { world, events } = run;
+    const { party, composite } = head;
+    if (party.isDown) {
+      if (party.restarts) world.schedule(world.now + run.timing.base, { kind: 'start', head }, NO_CAUSE);
+      return;
+    }
+    const isFirstCoordinator = party === run.coordinator;
+    world.steps++;
+    run.narrate?.(`start of ${composite.name}${isFirstCoordinator ? '' : ` by ${party.name}`}`);
+    if (isFirstCoordinator) startBound(run, 'T_collect', composite, NO_CHILD);
+    const isHandleCurrent = this.act.compositeHandle === 'current' && !composite.isHandleRevoked;
+    react(run, head, isHandleCurrent ? events.head.start : events.head.startRevoked);
+    this.crashIfDue(party);
+  }
+
+  /** The caller's machine gets the reply as an event. That includes "unknown", after which the draft decides whether it asks again. */
+  private hearReply({ caller, access }: LogCall, reply: Reply | undefined): void {
+    if (reply === undefined) return;
+    const run = this.current;
+    const { party } = caller;
+    caller.awaitedCall = undefined;
+    party.lastExcuseAt = run.world.now;
+    observe(run, run.letters.logAnswered(party.side, access, reply), caller.composite, caller.child);
+    react(run, caller, run.events.logReplies[party.role][reply]);
+    this.crashIfDue(party);
+  }
+
+  private reportBound(instance: Instance, bound: Bound): void {
+    const run = this.current;
+    run.narrate?.(`bound ${bound} of ${instance.name}`);
+    observe(run, run.letters.bounds[BOUNDS.indexOf(bound)] as number, instance.composite, instance.child);
+  }
+
+  /** The sweeper is an operator that tries to abort every composite, long after its reservations have ended. */
+  private sweep(composite: Composite): void {
+    const run = this.current;
+    run.world.steps++;
+    run.narrate?.(`sweep of ${composite.name}`);
+    step(run, composite.at(run.operator), run.events.operator.abort);
+  }
+
+  // ---- crashes ------------------------------------------------------------------------------------------------------
+
+  /** A party may crash after each of its reactions. The world then drops the messages to it, until it restarts the party. */
+  private crashIfDue(party: Process): void {
+    const mayCrash = party.role !== 'operator' && party.crashes < this.scenario.crashesPerParty;
+    if (mayCrash) this.current.world.crashIfDue(party);
+  }
+
+  /** The party loses its timers, and will not hear the reply to an open call. Its machine decides which of its state was durable. */
+  onCrash(party: Process): void {
+    const run = this.current;
+    party.crashes++;
+    run.narrate?.(`crash of ${party.name}`);
+    for (const instance of party.instances) {
+      observeAt(run, instance, run.letters.crashed);
+      instance.awaitedCall = undefined;
+      for (const timer of instance.timers) timer.stop();
+      step(run, instance, party.role === 'sink' ? run.events.child.crash : run.events.head.crash);
+    }
+  }
+
+  /** Recovery is the machine's own reaction to the restart: it must resume its timers, and ask the log again. */
+  onRestart(party: Process): void {
+    const run = this.current;
+    const { world, events } = run;
+    const isCoordinator = party.role === 'coordinator';
+    party.lastExcuseAt = world.now;
+    world.steps++;
+    run.narrate?.(`restart of ${party.name}`);
+    for (const instance of party.instances) {
+      const { register, isHandleRevoked } = instance.composite;
+      if (isCoordinator && this.compiled.log.tags[register]?.has('committed')) this.counters.restartsOnCommit++;
+      observeAt(run, instance, run.letters.restarted);
+      /** A coordinator has missed a revocation that came while it was down. */
+      if (isCoordinator && isHandleRevoked) step(run, instance, events.head.handleRevoked);
+      react(run, instance, isCoordinator ? events.head.restart : events.child.restart);
+    }
+    this.crashIfDue(party);
+  }
+
+  // ---- seeds, tapes and reports -------------------------------------------------------------------------------------
+
+  run(choices: Choices): RunOutcome {
+    this.drawnFaults.begin(choices);
+    return this.runUnder(this.drawnFaults);
+  }
+
+  get sites(): readonly string[] {
+    return this.drawnFaults.sites;
+  }
+
+  private get drawnFaults(): DrawnCompositeFaults {
+    this.adapter ??= new DrawnCompositeFaults(this.current);
+    return this.adapter;
+  }
+
+  unjudged(): readonly number[] {
+    return this.current.observed.unjudged(this.current.world.observations);
+  }
+
+  standing(index: number): readonly Standing[] {
+    const run = this.current;
+    const composite = run.composites[index] as Composite;
+    const standingOf = (party: Process): Standing => {
+      const { machine, state } = composite.at(party);
+      return { party: party.name, table: this.compiled[machine], state };
+    };
+    return [
+      ...[run.coordinator, run.secondCoordinator, ...run.sinks].map(standingOf),
+      { party: 'log', table: this.compiled.log, state: ownerOfRegister(run, composite).register },
+      standingOf(run.operator),
+    ];
+  }
+}

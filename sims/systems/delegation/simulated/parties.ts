@@ -1,0 +1,124 @@
+/** Who takes part in a run of delegated tasks, and where that run asks for faults. Both parties run one machine for each task. */
+import type { MachineTable } from '../../../../model/machine/table.ts';
+import { type Delay, type FaultPoint, messageOn, stepOf } from '../../../simulator/faults.ts';
+import { type Actor, type Link, type MachineEvent, type Party, Timer } from '../../../simulator/parties.ts';
+import type { World } from '../../../simulator/world.ts';
+import type { CompiledDelegation } from '../compiled-delegation.ts';
+import { taskName } from '../delegation.ts';
+import { DELEGATOR, ORGANIZATION, ROLES, type Side } from '../timing.ts';
+import type { Planned } from './planned.ts';
+
+/** An event that is no message: the end of a call, or what a person or a job does. */
+export interface Stimulus {
+  readonly to: TaskMachine;
+  readonly event: MachineEvent;
+}
+
+export type TaskWorld = World<TaskMachine, Stimulus>;
+
+export interface TaskParty extends Party {
+  readonly side: Side;
+}
+
+/** The names of the points. `pointOfTask` makes one for each task of them, except of `departure`. */
+export const POINT = {
+  departure: 'departure of the organization',
+  work: 'work',
+  call: 'call',
+  delegateMessage: 'message to a delegate',
+  undo: 'undo',
+  end: 'end of the task',
+  evidence: 'evidence',
+  timer: 'timer without a duration',
+  outside: (slot: number): string => `outside event ${slot}`,
+} as const;
+
+export const pointOfTask = (name: string, task: number): string => `${name} in task ${task + 1}`;
+
+interface TaskPoints {
+  /** A call, an approval or the end of the work may take longer. */
+  readonly work: FaultPoint<Delay>;
+  readonly call: FaultPoint<{ readonly fault: 'call has no effect' }>;
+  readonly delegateMessage: FaultPoint<{ readonly fault: 'message to a delegate lost' }>;
+  readonly undo: FaultPoint<{ readonly fault: 'undo refused' | 'undo refused in part' }>;
+  readonly end: FaultPoint<{ readonly fault: 'answer follows the end' }>;
+  /** Evidence of this task may also reach the record of its neighbour, after this delay. */
+  readonly evidence: FaultPoint<Delay>;
+  readonly timer: FaultPoint<Delay>;
+  /** One for each entry of `plannedFor`. */
+  readonly outside: readonly FaultPoint<{ readonly atMs: number; readonly event: Planned['events'][number] }>[];
+}
+
+export function partyOf(world: TaskWorld, side: Side): TaskParty {
+  const name = ROLES[side];
+  return { name, side, crashPoint: world.point(stepOf(name)), restarts: true, isDown: false, cutOffUntil: 0 };
+}
+
+export class TaskMachine implements Actor {
+  readonly party: TaskParty;
+  readonly task: Task;
+  readonly table: MachineTable;
+  state = 0;
+
+  constructor(party: TaskParty, task: Task, table: MachineTable) {
+    this.party = party;
+    this.task = task;
+    this.table = table;
+  }
+
+  takes(event: MachineEvent): boolean {
+    const row = this.table.row(this.state, event);
+    return this.table.ignored[row] === 0;
+  }
+}
+
+export class Task {
+  readonly index: number;
+  readonly name: string;
+  /** Both are indexed by the side: its machine, and the link on which that sends. */
+  readonly machines: readonly [TaskMachine, TaskMachine];
+  readonly links: readonly [Link<TaskMachine>, Link<TaskMachine>];
+  readonly timers: readonly Timer<TaskMachine>[];
+  readonly points: TaskPoints;
+  /** The places in `BY_ITSELF` of the events that are on their way. */
+  readonly coming = new Set<number>();
+  /** Whether the undo that the organization is trying could be refused in part. */
+  isUndoDivisible = false;
+
+  constructor(
+    index: number,
+    world: TaskWorld,
+    parties: readonly [TaskParty, TaskParty],
+    compiled: CompiledDelegation,
+    planned: readonly Planned[],
+  ) {
+    const point = <Fault>(name: string): FaultPoint<Fault> => world.point(pointOfTask(name, index));
+    const link = (from: TaskMachine, to: TaskMachine): Link<TaskMachine> => ({
+      from,
+      to,
+      point: point(messageOn(`${from.party.name} -> ${to.party.name}`)),
+    });
+    const delegator = new TaskMachine(parties[DELEGATOR], this, compiled.delegator);
+    const organization = new TaskMachine(parties[ORGANIZATION], this, compiled.organization);
+    this.index = index;
+    this.name = taskName(compiled.delegation, index);
+    this.machines = [delegator, organization];
+    this.links = [link(delegator, organization), link(organization, delegator)];
+    this.timers = compiled.timers.map(({ side }, place) => new Timer(this.machines[side], place));
+    this.points = {
+      work: point(POINT.work),
+      call: point(POINT.call),
+      delegateMessage: point(POINT.delegateMessage),
+      undo: point(POINT.undo),
+      end: point(POINT.end),
+      evidence: point(POINT.evidence),
+      timer: point(POINT.timer),
+      outside: planned.map((_, slot) => point(POINT.outside(slot))),
+    };
+  }
+
+  reset(): void {
+    for (const machine of this.machines) machine.state = 0;
+    this.coming.clear();
+  }
+}

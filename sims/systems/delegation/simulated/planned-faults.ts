@@ -1,0 +1,88 @@
+/** A fault plan for a delegated task: each of its faults waits at one point. */
+import { eventKey } from '../../../../model/machine/setup.ts';
+import { messageOn, PlannedFaults, stepOf } from '../../../simulator/faults.ts';
+import type { PlanLanguage } from '../../../simulator/plan-language.ts';
+import type { CompiledDelegation } from '../compiled-delegation.ts';
+import { LONGEST_MS, TASK_ENTRY_KINDS, type TaskPlanEntry, type TimedTaskFault } from '../plan-entries.ts';
+import { type DelegationScenario, NO_FAULTS } from '../scenario.ts';
+import { POINT, pointOfTask } from './parties.ts';
+import type { Planned } from './planned.ts';
+import { DelegationSimulator } from './simulator.ts';
+
+/** Nothing is drawn in it, so only its limits matter. */
+const SCENARIO: DelegationScenario = {
+  name: 'plan',
+  about: 'the faults of one plan',
+  tasks: 1,
+  faults: NO_FAULTS,
+  swarm: false,
+  organizationLeaves: false,
+  faultWindow: 2 * LONGEST_MS,
+  delays: [],
+  outages: [],
+  maximumEvents: 20_000,
+};
+
+const POINT_OF = {
+  'work delayed': POINT.work,
+  'call has no effect': POINT.call,
+  'message to a delegate lost': POINT.delegateMessage,
+  'undo refused': POINT.undo,
+  'undo refused in part': POINT.undo,
+  'answer follows the end': POINT.end,
+} as const;
+
+const EVENT_TYPES = {
+  cancel: 'REVOKE',
+  'task fails': 'FAIL',
+  'task rejected': 'REJECT',
+  'release requested': 'RELEASE',
+  'archive job': 'ARCHIVE',
+  reconciliation: 'RECONCILE',
+  'identity revoked': 'IDENTITY.revoked',
+  'unasked write-off': 'WRITE_OFF.unasked',
+  'late answer': 'ANSWER.late',
+  'run repeats': 'RUN.repeats',
+} as const;
+
+export function taskPlanLanguage(compiled: CompiledDelegation): PlanLanguage<TaskPlanEntry> {
+  const simulation = new DelegationSimulator(compiled, SCENARIO);
+  const slots = simulation.planned.map(({ events }) => new Set(events.map((event) => eventKey(event))));
+  return { kinds: TASK_ENTRY_KINDS, scriptOf: (plan) => ({ simulation, faults: faultsOf(plan, slots) }) };
+}
+
+/** `slots` has the events from outside for which a run asks. There are one or two for each kind, and an entry beyond those never applies. */
+function faultsOf(plan: readonly TaskPlanEntry[], slots: readonly ReadonlySet<string>[]): PlannedFaults {
+  const faults = new PlannedFaults();
+  const usedSlots = new Set<number>();
+
+  function addOutside(entry: TimedTaskFault): void {
+    const event = eventOf(entry);
+    const key = eventKey(event);
+    const slot = slots.findIndex((keys, place) => keys.has(key) && !usedSlots.has(place));
+    if (slot < 0) return;
+    usedSlots.add(slot);
+    faults.add(pointOfTask(POINT.outside(slot), 0), 1, { atMs: entry.atMs, event });
+  }
+
+  for (const entry of plan) {
+    if (entry.fault === 'organization gone') faults.add(POINT.departure, 1, entry);
+    else if (entry.fault === 'crash') faults.add(stepOf(entry.party), entry.afterMessage, entry);
+    else if ('atMs' in entry) addOutside(entry);
+    else faults.add(pointOfTask('link' in entry ? messageOn(entry.link) : POINT_OF[entry.fault], 0), entry.nth, entry);
+  }
+  return faults;
+}
+
+function eventOf(entry: TimedTaskFault): Planned['events'][number] {
+  switch (entry.fault) {
+    case 'forged acknowledgement':
+      return { type: 'EVIDENCE', evidence: 'acknowledgement', says: 'reversed', flaw: entry.flaw };
+    case 'forged declaration':
+      return { type: 'EVIDENCE', evidence: 'declaration', says: 'nothing', flaw: entry.flaw };
+    case 'wrong approval':
+      return { type: 'APPROVAL', flaw: entry.flaw };
+    default:
+      return { type: EVENT_TYPES[entry.fault] };
+  }
+}

@@ -1,0 +1,334 @@
+/**
+ * Delegated tasks in the simulated world: what each event does to the delegator and to the organization. A run is a function of the
+ * draft, the task, the scenario and the faults, and of nothing else.
+ */
+import type { DelegationMessage } from '../../../../model/delegation/messages.ts';
+import type { OrganizationEvent } from '../../../../model/delegation/organization-events.ts';
+import { type EventObject, eventKey } from '../../../../model/machine/setup.ts';
+import type { ObservationBody } from '../../../../model/observation.ts';
+import type { Output } from '../../../../model/outputs.ts';
+import type { Choices } from '../../../run/choices.ts';
+import { Listener } from '../../../run/listener.ts';
+import type { Standing } from '../../../run/standing.ts';
+import { USUAL_DURATION } from '../../../run/timers.ts';
+import type { FaultPoint, Faults } from '../../../simulator/faults.ts';
+import type { Link, MachineEvent, Timer } from '../../../simulator/parties.ts';
+import type { PlannableSimulation } from '../../../simulator/plan-language.ts';
+import { NO_CAUSE, type Protocol, type VisibleFault, World } from '../../../simulator/world.ts';
+import { Counters, type RunOutcome, type Simulation } from '../../../system.ts';
+import type { CompiledDelegation } from '../compiled-delegation.ts';
+import type { Delegation } from '../delegation.ts';
+import type { Departure } from '../plan-entries.ts';
+import { DELEGATION_FAULT_CLASSES, type DelegationScenario } from '../scenario.ts';
+import { DELEGATOR, LATENCY, ORGANIZATION, QUIET, ROLES, STANDING_STILL } from '../timing.ts';
+import { resisted, withoutEffect } from './bad-luck.ts';
+import { type Arrival, type Arrivals, arrivalsIn, type ByItself, byItselfIn } from './by-itself.ts';
+import { DrawnTaskFaults } from './drawn-faults.ts';
+import { POINT, partyOf, type Stimulus, Task, type TaskMachine, type TaskParty, type TaskWorld } from './parties.ts';
+import { type Planned, plannedFor } from './planned.ts';
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMachine, Stimulus> {
+  readonly compiled: CompiledDelegation;
+  readonly act: Delegation;
+  readonly scenario: DelegationScenario;
+  readonly parties: readonly [TaskParty, TaskParty];
+  readonly tasks: readonly Task[];
+  readonly planned: readonly Planned[];
+  readonly departurePoint: FaultPoint<Departure>;
+  readonly sites: readonly string[];
+  readonly listener: Listener;
+  readonly violatedAt: ArrayLike<number>;
+  recorder: Simulation['recorder'];
+  narrator: Simulation['narrator'];
+  counters: Counters;
+
+  private readonly world: TaskWorld;
+  private readonly drawnFaults: DrawnTaskFaults;
+  private readonly byItself: readonly ByItself[];
+  private readonly arrivals: Arrivals;
+  private readonly letters = new Map<ObservationBody, number>();
+  /** From then on neither side hears of the other, until the organization returns. */
+  private goneFrom = NEVER;
+
+  constructor(compiled: CompiledDelegation, scenario: DelegationScenario) {
+    const { faultWindow, maximumEvents } = scenario;
+    const tables = [compiled.delegator, compiled.organization] as const;
+    this.compiled = compiled;
+    this.act = compiled.delegation;
+    this.scenario = scenario;
+    this.world = new World(
+      {
+        latency: LATENCY,
+        faultsEndAt: faultWindow,
+        outagesEndAt: NEVER,
+        quietAfter: QUIET,
+        maximumSteps: maximumEvents,
+      },
+      this,
+    );
+    this.planned = plannedFor(this.act.effects);
+    this.byItself = byItselfIn(tables);
+    this.arrivals = arrivalsIn(tables, this.planned);
+    this.parties = [partyOf(this.world, DELEGATOR), partyOf(this.world, ORGANIZATION)];
+    this.tasks = Array.from(
+      { length: scenario.tasks },
+      (_, index) => new Task(index, this.world, this.parties, compiled, this.planned),
+    );
+    this.departurePoint = this.world.point(POINT.departure);
+    this.listener = new Listener(compiled.judge, compiled.letters, scenario.tasks);
+    this.violatedAt = this.listener.violatedAt;
+    this.counters = new Counters(compiled.judge.monitors.length);
+    this.drawnFaults = new DrawnTaskFaults(this);
+    this.sites = this.drawnFaults.sites;
+  }
+
+  run(choices: Choices): RunOutcome {
+    this.drawnFaults.begin(choices);
+    return this.runUnder(this.drawnFaults);
+  }
+
+  runUnder(faults: Faults): RunOutcome {
+    const { world, listener } = this;
+    world.reset(faults);
+    listener.reset(this.recorder, this.counters);
+    for (const party of this.parties) {
+      party.isDown = false;
+      party.cutOffUntil = 0;
+    }
+    this.goneFrom = faults.dueAt(this.departurePoint)?.atMs ?? NEVER;
+    for (const task of this.tasks) task.reset();
+    this.narrator?.stimulus(0, 'tasks delegated');
+    for (const task of this.tasks) this.delegate(task);
+
+    const quiet = world.run() === 'quiet';
+
+    world.cause = NO_CAUSE;
+    this.narrator?.stimulus(world.now, 'end of run');
+    for (const task of this.tasks) this.observe(this.letterOfEnd(quiet), task);
+    return { violated: listener.violated, events: world.steps, quiet, hash: listener.hash };
+  }
+
+  unjudged(): readonly number[] {
+    return this.listener.unjudged;
+  }
+
+  standing(task: number): readonly Standing[] {
+    return (this.tasks[task] as Task).machines.map(({ party, table, state }) => ({ party: party.name, table, state }));
+  }
+
+  private delegate(task: Task): void {
+    this.observe(this.compiled.delegated(), task);
+    this.scheduleIn(LATENCY * task.index, task.machines[DELEGATOR], { type: 'DELEGATE' });
+    for (const [slot, point] of task.points.outside.entries()) {
+      const due = this.world.faultAt(point);
+      if (due !== undefined) this.scheduleIn(due.atMs, task.machines[(this.planned[slot] as Planned).side], due.event);
+    }
+  }
+
+  private scheduleIn(delayMs: number, to: TaskMachine, event: EventObject): void {
+    this.world.schedule(this.world.now + delayMs, { to, event: to.table.event(event) });
+  }
+
+  // ---- events -------------------------------------------------------------------------------------------------------
+
+  /** A party may crash after each message that it has taken. */
+  onMessage(to: TaskMachine, message: MachineEvent): void {
+    const event = this.outcomeOf(to, message);
+    /** An ignored message is narrated too, so that a replay under a draft that reacts to it differs at this step. */
+    this.narrateEvent(to, event, 'reaches the');
+    if (!to.takes(event)) return;
+    this.step(to, event);
+    this.world.crashIfDue(to.party);
+  }
+
+  /** A party that is down misses a stimulus, except the end of a call, which happens outside of it. */
+  onEvent({ to, event: meant }: Stimulus): void {
+    const { party, task, table } = to;
+    const { own, isOfTheWorld, canGetLost, fault } = this.arrivals[party.side][meant] as Arrival;
+    task.coming.delete(own);
+    if (party.isDown && !isOfTheWorld) {
+      this.scheduleWhatComesByItself(to);
+      return;
+    }
+    if (canGetLost && this.world.faultAt(task.points.delegateMessage) !== undefined) {
+      this.observeFault(`${table.events[meant]?.type} lost`, task);
+      return;
+    }
+    const event = this.outcomeOf(to, meant);
+    if (!to.takes(event)) return;
+    if (fault !== undefined) this.counters.strike(DELEGATION_FAULT_CLASSES.indexOf(fault));
+    this.narrateEvent(to, event, 'at the');
+    this.step(to, event);
+  }
+
+  /** A timer that runs out while its party is down fires only if the restart resumes it. */
+  onTimer(timer: Timer<TaskMachine>): void {
+    const { owner, index } = timer;
+    if (owner.party.isDown) return;
+    const { name, fired } = this.compiled.timers[index] as CompiledDelegation['timers'][number];
+    timer.stop();
+    this.narrate(owner, `timer ${name} fires at the`);
+    this.observe(fired, owner.task);
+    this.step(owner, owner.table.event({ type: `TIMER.${name}` }));
+  }
+
+  /** A machine learns of its crash at the restart, and forgets there what was not durable. */
+  onCrash({ name }: TaskParty): void {
+    this.observeFault(`${name} is down`);
+  }
+
+  onRestart({ side }: TaskParty): void {
+    for (const { machines } of this.tasks) {
+      this.narrate(machines[side], 'RESTART of the');
+      this.step(machines[side], machines[side].table.event({ type: 'RESTART' }));
+    }
+  }
+
+  onNetworkFault(fault: VisibleFault, { to }: Link<TaskMachine>, message: MachineEvent): void {
+    const type = to.table.events[message]?.type;
+    if (fault === 'partition') this.observeFault('neither side reaches the other');
+    else this.observeFault(`${type} ${fault === 'message lost' ? 'lost' : 'repeated'}`, to.task);
+  }
+
+  /**
+   * Closure can only be judged once both sides answer, so an organization that is gone returns when the run stands still. It stays away
+   * if ending the run here violates a property, because its return would hide that.
+   */
+  goesOnAtStandstill(): boolean {
+    if (!this.isOrganizationGone) return false;
+    const verdicts = this.listener.effectsOf(this.letterOfEnd(true));
+    const isViolated = verdicts.some(({ violated }) => violated.length > 0);
+    const isDecided = verdicts.every(({ unjudged }) => unjudged.length === 0);
+    if (isViolated || isDecided) return false;
+    this.goneFrom = NEVER;
+    this.world.lastProgressAt = this.world.now;
+    this.narrator?.stimulus(this.world.now, 'the organization returns');
+    this.observeFault('the organization is reached again');
+    return true;
+  }
+
+  private get isOrganizationGone(): boolean {
+    return this.world.now >= this.goneFrom;
+  }
+
+  /** At the organization, a call may have no effect, and an effect may turn out to be irreversible when its undo is tried. */
+  private outcomeOf({ party, task, table }: TaskMachine, event: MachineEvent): MachineEvent {
+    if (party.side !== ORGANIZATION) return event;
+    const meant = table.events[event] as OrganizationEvent;
+    const idle = withoutEffect(meant);
+    if (idle !== undefined) return this.world.faultAt(task.points.call) === undefined ? event : table.event(idle);
+    const refusals = resisted(meant);
+    if (refusals.length === 0) return event;
+    task.isUndoDivisible = refusals.length > 1;
+    const due = this.world.faultAt(task.points.undo);
+    if (due === undefined) return event;
+    return table.event(refusals.at(due.fault === 'undo refused in part' ? 0 : -1) as OrganizationEvent);
+  }
+
+  // ---- reactions ----------------------------------------------------------------------------------------------------
+
+  private step(machine: TaskMachine, event: MachineEvent): void {
+    const { table } = machine;
+    const row = table.row(machine.state, event);
+    this.world.steps++;
+    machine.state = table.next[row] as number;
+    for (const output of table.outputs[row] as readonly Output[]) {
+      if (output.type === 'observe') this.report(machine, output.observation);
+      else if (output.type === 'send') this.send(machine, output.message as unknown as DelegationMessage);
+      else if (output.type === 'arm') this.startTimer(this.timerOf(machine, output.timer), output.mode);
+      else if (output.type === 'disarm') this.timerOf(machine, output.timer).stop();
+      else throw new TypeError(`no party of a delegation has the output ${output.type}`);
+    }
+    this.scheduleWhatComesByItself(machine);
+  }
+
+  private report({ party, task }: TaskMachine, body: ObservationBody): void {
+    const { world } = this;
+    if (!this.letters.has(body)) this.letters.set(body, this.compiled.letter(ROLES[party.side], body));
+    if (!STANDING_STILL.has(body.type)) world.lastProgressAt = world.now;
+    this.observe(this.letters.get(body) as number, task);
+    /** Where one call cancels and compensates, an obligation outlasts the task by milliseconds only, so a late answer must come at once. */
+    const mayAnswerLate = body.type === 'task.status' && this.act.hasCancelAndCompensate;
+    if (mayAnswerLate && world.faultAt(task.points.end) !== undefined)
+      this.scheduleIn(LATENCY / 2, task.machines[ORGANIZATION], { type: 'ANSWER.late' });
+  }
+
+  private timerOf({ task }: TaskMachine, name: string): Timer<TaskMachine> {
+    return task.timers[this.compiled.timers.findIndex((timer) => timer.name === name)] as Timer<TaskMachine>;
+  }
+
+  private startTimer(timer: Timer<TaskMachine>, mode: 'start' | 'resume'): void {
+    const { world } = this;
+    const keepsDeadline = mode === 'resume' && timer.isRunning;
+    world.startTimer(timer, keepsDeadline ? Math.max(world.now, timer.dueAt) : world.now + this.durationOf(timer));
+  }
+
+  /** A timer whose duration the draft leaves open may have any, also after the faults have ended. */
+  private durationOf({ index, owner }: Timer<TaskMachine>): number {
+    const given = this.compiled.timers[index]?.duration;
+    return given ?? this.world.faults.dueAt(owner.task.points.timer)?.delayMs ?? USUAL_DURATION;
+  }
+
+  /** The end of a call or an approval is on its way as soon as the machine would take it. */
+  private scheduleWhatComesByItself(to: TaskMachine): void {
+    const { world } = this;
+    const { coming, points } = to.task;
+    for (const [place, { of, event, after, first }] of this.byItself.entries()) {
+      if (of !== to.party.side || coming.has(place) || !to.takes(event)) continue;
+      if (first >= 0 && to.takes(first)) continue;
+      coming.add(place);
+      world.schedule(world.now + after + (world.faultAt(points.work)?.delayMs ?? 0), { to, event });
+    }
+  }
+
+  /** A message that is sent during a partition gets no further fault, and a plan does not count it. */
+  private send({ party, task }: TaskMachine, message: DelegationMessage): void {
+    const link = task.links[party.side];
+    if (this.world.isCut(link) || this.isOrganizationGone) return;
+    const outcome = this.world.send(link, this.compiled.heardAs(ROLES[link.to.party.side], message));
+    if (outcome === 'on its way' && party.side === ORGANIZATION) this.misrouteIfDue(task, message);
+  }
+
+  /** Evidence of one task also reaches the record of its neighbour. */
+  private misrouteIfDue(task: Task, message: DelegationMessage): void {
+    const { tasks, world } = this;
+    const wouldFreeBudget = message.type === 'EVIDENCE' && (message.says === 'reversed' || message.says === 'nothing');
+    const due = wouldFreeBudget && tasks.length > 1 ? world.faultAt(task.points.evidence) : undefined;
+    if (due === undefined) return;
+    const neighbour = (tasks[(task.index + 1) % tasks.length] as Task).machines[DELEGATOR];
+    const misrouted = { ...message, flaw: 'other task' };
+    world.deliverIn(due.delayMs, neighbour, neighbour.table.event(misrouted));
+  }
+
+  // ---- observations -------------------------------------------------------------------------------------------------
+
+  private observe(letter: number, task: Task): void {
+    this.listener.hears(letter, task.index, -1, this.world.now, this.world.cause);
+    this.world.countObservation();
+  }
+
+  /** A fault that concerns all tasks is recorded in the first. */
+  private observeFault(fault: string, task: Task = this.tasks[0] as Task): void {
+    this.observe(this.compiled.letter('engine', { type: 'fault', fault }), task);
+  }
+
+  private letterOfEnd(quiet: boolean): number {
+    return this.compiled.letter('engine', {
+      type: 'task.ended',
+      quiet,
+      ...(this.isOrganizationGone && { organization: 'gone' }),
+    });
+  }
+
+  private narrate({ party, task }: TaskMachine, what: string): void {
+    this.narrator?.stimulus(this.world.now, `${what} ${party.name} (${task.name})`);
+  }
+
+  private narrateEvent(machine: TaskMachine, event: MachineEvent, how: 'at the' | 'reaches the'): void {
+    if (this.narrator === undefined) return;
+    const key = eventKey(machine.table.events[event] as EventObject);
+    this.narrate(machine, `${key.replace('.unseen', '')} ${how}`);
+  }
+}
