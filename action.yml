@@ -60,7 +60,7 @@ runs:
       run: |
         cd "${FINALITY_DIRECTORY:-.}"
         # Records of an earlier job may lie here on a runner that keeps its folders.
-        rm -rf .finality/runs .finality/pending .finality-*/runs
+        rm -rf .finality/runs .finality-*/runs
         touch "$RUNNER_TEMP/finality-began"
         code=0
         FINALITY_GATED="${FINALITY_POLICY:+true}" bash -e -o pipefail -c "$FINALITY_RUN" || code=$?

@@ -322,3 +322,14 @@ fullTest('is red for a failure in another folder and for a smaller run, and says
   expect([code, out]).toEqual([1, expect.stringMatching(/^::error title=The CI gate says no::.*no longer required/m)]);
   expect(out).not.toContain('::notice');
 });
+
+fullTest(
+  'is red for a failure that an earlier step has left to it, in a container with its own temporary files',
+  () => {
+    const policy = 'after-a-container.json';
+    expect(job({ run: `${HOLDS.run}\nfinality gate latest --write-policy ${policy}` }).code).toBe(0);
+    const fails = 'finality test sink builtin:reference+releasesByTimer --case timer-log-empty';
+    expect(job({ run: `FINALITY_GATED=true ${fails}` }).code).toBe(0);
+    expect(job({ ...HOLDS, policy })).toMatchObject({ code: 1, out: expect.stringContaining('is violated') });
+  },
+);

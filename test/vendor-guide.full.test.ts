@@ -34,7 +34,11 @@ afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 function shell(script: string, more: NodeJS.ProcessEnv = {}) {
   const PATH = `${join(project, 'node_modules/.bin')}${delimiter}${env.PATH}`;
-  const options = { cwd: project, env: { ...env, PATH, ...more }, encoding: 'utf8' } as const;
+  const options = {
+    cwd: project,
+    env: { ...env, PATH, GITHUB_WORKSPACE: project, ...more },
+    encoding: 'utf8',
+  } as const;
   const { status, stdout, stderr } = spawnSync('bash', ['-e', '-o', 'pipefail', '-c', script], options);
   return { code: status, out: `${stdout}${stderr}` };
 }

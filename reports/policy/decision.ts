@@ -11,7 +11,7 @@ import { type Check, isAsked } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
 import { repeatedFailures } from '../explanation/causes.ts';
 import { isWarningFact, RANDOM_FACT } from '../run/about.ts';
-import { checksOfRun, type Job, type NamedRecord, questionOf, type RunRecord } from '../run/index.ts';
+import { checksOfRun, isOfSameCode, type Job, type NamedRecord, questionOf, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
 import { effortOf, leftOpen, weaknesses } from './effort.ts';
 import { entryFor, unknownBugs } from './known-bugs.ts';
@@ -139,6 +139,13 @@ function repeats(runs: readonly GivenRun[], reasonsOf: (run: GivenRun) => readon
 const isSameBuild = (a: RunRecord, b: RunRecord): boolean =>
   a.header.folder === b.header.folder && JSON.stringify(a.header.files) === JSON.stringify(b.header.files);
 
+/** Whether both runs began on the same code. A file that a job writes after the second one has repaired nothing. */
+function isRetry(first: RunRecord, second: RunRecord): boolean {
+  const [{ code, release }, later] = [first.header, second.header];
+  if (code === undefined || later.code === undefined || release !== later.release) return false;
+  return isSameBuild(first, second) && isOfSameCode({ job: null, code }, later);
+}
+
 interface Question {
   readonly evidence: readonly Evidence[];
   readonly runs: readonly GivenRun[];
@@ -156,15 +163,16 @@ function ofRunSetAside(run: GivenRun, standing: Standing, question: Question): r
   const about = (asked ?? nothingAsked(run)).name;
   const objections = objectionsOf(run, about, question);
   if (run.isLeftToGate === true && objections.length > 0) return objections;
-  const hasSuccessor = runs.some(({ record }) =>
+  const successors = runs.filter(({ record }) =>
     objections.length > 0 ? repeatsTest(run.record, record) : isOfTheSame(run.record, record),
   );
+  const hasSuccessor = successors.length > 0;
   const missing = (why: string): readonly Reason[] => [{ about, run: run.path, answer: 'missing', why }];
   switch (standing.kind) {
     case 'counts':
       return [];
     case 'outdated':
-      if (hasSuccessor) return [];
+      if (hasSuccessor) return successors.every(({ record }) => isRetry(run.record, record)) ? objections : [];
       if (objections.length > 0)
         return missing(
           `${standing.why}. It did not pass, and that stands until the same test has run on the present code`,
@@ -188,7 +196,8 @@ function objectionsOf(
   { baseline, today }: Pick<Question, 'baseline' | 'today'>,
 ): readonly Reason[] {
   const { end } = run.record;
-  if (end === null || end.conclusion === 'held') return [];
+  const hasFailed = end === null ? run.isPending === true : end.conclusion !== 'held';
+  if (!hasFailed) return [];
   return ofRun({ ...nothingAsked(run), name }, run, baseline, today).filter(({ answer }) => answer !== 'yes');
 }
 

@@ -28,6 +28,8 @@ export type GivenRun = NamedRecord &
   Since & {
     readonly otherFiles?: OtherFiles;
     readonly gateRelease?: string;
+    /** A test has given up its exit code for it. So it has failed, even if its record has no end. */
+    readonly isPending?: boolean;
     /** If it has failed, only this job's gate can still say so. */
     readonly isLeftToGate?: boolean;
   };
@@ -55,7 +57,10 @@ export function standingOf(run: GivenRun, job: Job | null): Standing {
   const isOfThisJob = job !== null && isSameJob(header.job, job);
   /** The steps of a job write reports and other files, so there only a named file makes a run outdated. */
   const changed = isOfThisJob ? run.changed : [...new Set([...run.changed, ...(repository?.changed ?? [])])];
-  if (changed.length > 0) return { kind: 'outdated', why: `${haveChanged(changed)} ${path}: run it again` };
+  if (changed.length > 0) {
+    const advice = run.changed.length > 0 ? '' : ', and let git ignore what builds and tests write';
+    return { kind: 'outdated', why: `${haveChanged(changed)} ${path}: run it again${advice}` };
+  }
   if (otherRelease !== undefined) {
     const why = `${path} is of finality ${otherRelease}, which judged other things than this gate's ${run.gateRelease ?? 'release'}: test and gate with the same release`;
     return { kind: 'other release', why };

@@ -25,7 +25,7 @@ import { changesBetween, codeAt } from '../fingerprints/work-tree.ts';
 import { jsonFrom } from '../inputs/documents.ts';
 import { VERSION } from '../version.ts';
 import { currentJob } from './job.ts';
-import { type Pending, pendingRecords, removePending } from './pending.ts';
+import { keepPending, type Pending, pendingRecords, removePending } from './pending.ts';
 import { envelopeOf, readRun, runFrom } from './run-file.ts';
 import { RUNS, runsKept } from './run-folders.ts';
 
@@ -64,7 +64,8 @@ export class GivenRuns {
   /** A failure is no longer pending once its own gate has judged it, or another one has accepted it. */
   settle({ answer }: Decision): void {
     for (const each of this.pending)
-      if (each.isSpare || answer === 'yes' || this.named.some(isCopyOf(each))) removePending(each);
+      if (answer === 'yes' || this.named.some(isCopyOf(each))) removePending(each);
+      else keepPending(each);
   }
 
   /**
@@ -91,6 +92,7 @@ export class GivenRuns {
     const { job, code, folder = '', isGated = false } = record.header;
     const { changed, absent, otherRelease } = since(path, record);
     const repository = this.inRepository(run);
+    const isPending = this.pending.some(isCopyOf(run));
     const isFromHere =
       runsKept().some((kept) => resolve(kept) === resolve(path)) && envelopeOf(path)?.host === hostname();
     /** A file that is not here may be a build that only another machine has, or that git ignores and the job has cleaned up. */
@@ -109,7 +111,8 @@ export class GivenRuns {
       otherRelease,
       gateRelease: VERSION,
       otherFiles: otherFilesOf(record, this.policyFolder),
-      isLeftToGate: job === null ? this.pending.some(isCopyOf(run)) : isGated && isSameJob(job, this.job),
+      isPending,
+      isLeftToGate: job === null ? isPending : isGated && isSameJob(job, this.job),
     };
   }
 

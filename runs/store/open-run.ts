@@ -148,10 +148,9 @@ export class OpenRun implements Journal {
     this.pendingName ??= `${nameOf(this.header)}.${randomUUID().slice(0, 8)}`;
     const text = this.text ?? `${headerLine(this.header)}\n`;
     const isLinked = currentJob() === null && !this.isNamed;
-    const isLeft = leavePending(this.pendingName, isLinked ? { linkTo: this.file } : { text });
-    if (!isLeft)
-      notice('FINALITY_GATED: this test fails by itself, since it cannot write its record where the gate looks');
-    return isLeft;
+    const obstacle = leavePending(this.pendingName, isLinked ? { linkTo: this.file } : { text });
+    if (obstacle !== undefined) notice(`FINALITY_GATED: this test fails by itself, since ${obstacle}`);
+    return obstacle === undefined;
   }
 
   /** For a run that cannot know whether it will come to its end. Until then it counts as missing, and a whole run replaces it. */

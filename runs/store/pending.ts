@@ -4,45 +4,65 @@
  * - into `.finality/pending` at the root, which containers share and artifacts carry to a later job;
  * - into the folder for temporary files, which outlasts a `rm -rf .finality` between the test and the gate.
  */
-import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, parse, relative } from 'node:path';
+import { basename, dirname, join, parse, relative } from 'node:path';
 import { attempt } from '../../io/launch/tree.ts';
 import { namesIn, writeWhole } from '../files.ts';
 import { repositoryRoot } from '../fingerprints/repository.ts';
-import { EVENTS, PENDING } from './run-folders.ts';
+import { currentJob } from './job.ts';
+import { EVENTS, PENDING, PENDING_OF_THIS_USER, storesIn } from './run-folders.ts';
 
 const LINK = '.link';
 
-function workspace(): string {
+/** Undefined if nothing says which folders belong to the project. */
+function workspace(): string | undefined {
   const { GITHUB_WORKSPACE, CI_PROJECT_DIR } = process.env;
   const named = GITHUB_WORKSPACE || CI_PROJECT_DIR || '';
-  return existsSync(named) ? realpathSync(named) : (repositoryRoot() ?? process.cwd());
+  return existsSync(named) ? realpathSync(named) : repositoryRoot();
 }
 
-/** It mirrors the path of the workspace, so a gate also finds the failures of submodules, and of subfolders without git. */
-function spareFolder(): string {
-  const root = workspace();
-  return join(tmpdir(), `finality-pending-${process.getuid?.() ?? 'user'}`, relative(parse(root).root, root));
+/** It mirrors the path of the workspace, so a gate also finds the failures of submodules. Tests without one share a folder. */
+function spareFolder(root: string | undefined): string {
+  const place = root === undefined ? '.no-workspace' : relative(parse(root).root, root);
+  return join(tmpdir(), `finality-pending-${process.getuid?.() ?? 'user'}`, place);
 }
 
 /** Outside of a job, nothing says when a failure is out of date. There the entry is only a link, which ends with its record. */
 export type Entry = { readonly text: string } | { readonly linkTo: string };
 
-/** Whether a gate will find it. An entry replaces an earlier one of the same name. */
-export function leavePending(name: string, entry: Entry): boolean {
-  const put = (folder: string, mode: number): boolean => {
-    mkdirSync(folder, { recursive: true, mode });
-    /** A monorepo may ignore `.finality` only in the folders of its services. */
-    writeFileSync(join(folder, '.gitignore'), '*\n');
-    if ('text' in entry) return writeWhole(join(folder, `${name}${EVENTS}`), entry.text).ok;
-    const link = join(folder, `${name}${LINK}`);
-    rmSync(link, { force: true });
-    symlinkSync(relative(realpathSync(folder), entry.linkTo), link);
-    return true;
-  };
-  const isInWorkspace = attempt(() => put(join(workspace(), PENDING), 0o777)) === true;
-  return isInWorkspace && attempt(() => put(spareFolder(), 0o700)) === true;
+function put(folder: string, mode: number, name: string, entry: Entry): boolean {
+  mkdirSync(folder, { recursive: true, mode });
+  /** A monorepo may ignore `.finality` only in the folders of its services. */
+  writeFileSync(join(folder, '.gitignore'), '*\n');
+  if ('text' in entry) return writeWhole(join(folder, `${name}${EVENTS}`), entry.text).ok;
+  const link = join(folder, `${name}${LINK}`);
+  rmSync(link, { force: true });
+  symlinkSync(relative(realpathSync(folder), entry.linkTo), link);
+  return true;
+}
+
+const putIntoWorkspace = (name: string, entry: Entry): boolean =>
+  [PENDING, PENDING_OF_THIS_USER].some((folder) =>
+    attempt(() => put(join(workspace() ?? '', folder), 0o777, name, entry)),
+  );
+
+/** Returns why a gate might not find it, or undefined if it will. An entry replaces an earlier one of the same name. */
+export function leavePending(name: string, entry: Entry): string | undefined {
+  const root = workspace();
+  if (root === undefined && currentJob() === null)
+    return 'it runs in no repository and no CI job, so a gate could miss it. Give the test and the gate the same FINALITY_JOB';
+  const isLeft = putIntoWorkspace(name, entry) && attempt(() => put(spareFolder(root), 0o700, name, entry));
+  return isLeft ? undefined : 'it cannot write its record where the gate looks';
 }
 
 export interface Pending {
@@ -56,19 +76,38 @@ export interface Pending {
 const withParents = (folder: string): readonly string[] =>
   dirname(folder) === folder ? [folder] : [folder, ...withParents(dirname(folder))];
 
+function subfoldersOf(folder: string): readonly string[] {
+  return (attempt(() => readdirSync(folder, { withFileTypes: true })) ?? [])
+    .filter((each) => each.isDirectory() && !each.name.startsWith('.') && each.name !== 'node_modules')
+    .map(({ name }) => join(folder, name))
+    .flatMap((each) => [each, ...subfoldersOf(each)]);
+}
+
+function entriesIn(folder: string, isSpare: boolean): readonly Pending[] {
+  return (isSpare ? (attempt(() => readdirSync(folder, { recursive: true, encoding: 'utf8' })) ?? []) : namesIn(folder))
+    .filter((name) => name.endsWith(EVENTS) || name.endsWith(LINK))
+    .map((name) => join(folder, name))
+    .flatMap((entry) => attempt(() => ({ entry, path: relative('', realpathSync(entry)), isSpare })) ?? []);
+}
+
 export function pendingRecords(): readonly Pending[] {
-  const entriesIn = (folder: string, names: readonly string[], isSpare: boolean): readonly Pending[] =>
-    names
-      .filter((name) => name.endsWith(EVENTS) || name.endsWith(LINK))
-      .map((name) => join(folder, name))
-      .filter(existsSync)
-      .map((entry) => ({ entry, path: relative('', realpathSync(entry)), isSpare }));
-  const folders = [...new Set([workspace(), ...withParents(process.cwd())])].map((each) => join(each, PENDING));
-  const spares = attempt(() => readdirSync(spareFolder(), { recursive: true, encoding: 'utf8' })) ?? [];
+  const known = workspace();
+  const root = known ?? process.cwd();
+  /** A container of the job that has mounted only one folder takes that for the root, and has its own temporary files. */
+  const below = known === undefined || currentJob() === null ? [] : subfoldersOf(known);
+  const stores = [...new Set([root, ...withParents(process.cwd()), ...below])].flatMap(storesIn);
   return [
-    ...folders.flatMap((folder) => entriesIn(folder, namesIn(folder), false)),
-    ...entriesIn(spareFolder(), spares, true),
+    ...stores.flatMap((store) => entriesIn(join(store, basename(PENDING)), false)),
+    ...[spareFolder(root), spareFolder(undefined)].flatMap((folder) => entriesIn(folder, true)),
   ];
+}
+
+/** Moves a spare copy into the workspace, where the next gate finds it, and a user can remove it. A link ends with its record. */
+export function keepPending(pending: Pending): void {
+  const { entry, isSpare } = pending;
+  if (!isSpare || entry.endsWith(LINK)) return;
+  const text = attempt(() => readFileSync(entry, 'utf8'));
+  if (text !== undefined && putIntoWorkspace(basename(entry, EVENTS), { text })) removePending(pending);
 }
 
 /** An entry that this user may not remove is only judged once more. */

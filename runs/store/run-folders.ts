@@ -13,6 +13,7 @@ export const RUNS = join('.finality', 'runs');
 export const PENDING = join('.finality', 'pending');
 /** For records of a user who may not write into `.finality`. */
 export const RUNS_OF_THIS_USER = join(`.finality-${process.getuid?.() ?? 'user'}`, 'runs');
+export const PENDING_OF_THIS_USER = join(RUNS_OF_THIS_USER, '..', basename(PENDING));
 const FOLDER = /^\.finality(-\w+)?$/;
 /** For records of a user who may not write into the working directory either: one folder for each directory and user. */
 const ELSEWHERE = `finality-${createHash('sha256').update(process.cwd()).digest('hex').slice(0, 16)}-`;
@@ -20,9 +21,15 @@ export const RUNS_ELSEWHERE = join(tmpdir(), `${ELSEWHERE}${process.getuid?.() ?
 
 export const EVENTS = '.events.ndjson';
 
+/** The `.finality` of a folder, and those of single users beside it. */
+export const storesIn = (folder: string): readonly string[] =>
+  namesIn(folder)
+    .filter((name) => FOLDER.test(name))
+    .map((name) => join(folder, name));
+
 /** The latest last. */
 export function runsKept(): readonly string[] {
-  const here = namesIn('.').filter((name) => FOLDER.test(name));
+  const here = storesIn('.');
   const elsewhere = namesIn(tmpdir()).filter((name) => name.startsWith(ELSEWHERE));
   return [...here, ...elsewhere.map((name) => join(tmpdir(), name))]
     .map((folder) => join(folder, 'runs'))

@@ -64,6 +64,7 @@ second_attempt_of_a_red_build_is_green() { before; breaks '__import__("os").envi
 cache_has_yesterdays_green() { before; FINALITY_JOB=monday tests; export FINALITY_JOB=tuesday; counts_in_another_job; touch schema.sql; wants 2 'schema.sql|job' gates; }
 cache_has_yesterdays_red_of_another_build() { before; cp sink.py good; breaks; FINALITY_JOB=monday tests; cp good sink.py; export FINALITY_JOB=tuesday; tests; wants 0 yes gates; }
 cache_has_yesterdays_red_of_this_build() { before; breaks '__import__("os").environ["D"] == "1"'; D=1 FINALITY_JOB=monday tests; export FINALITY_JOB=tuesday D=2; tests; wants 1 CEF-TIM-06 gates; }
+retry_writes_a_report_after_its_test() { before; breaks '__import__("os").environ["D"] == "1"'; D=1 FINALITY_JOB=monday tests; export FINALITY_JOB=tuesday D=2; tests; touch coverage.xml; wants 1 CEF-TIM-06 gates; }
 cache_is_restored_over_todays_record() { # a cache step that comes after the tests
   before; FINALITY_JOB=monday tests; cp -r .finality cache; rm -rf .finality; export FINALITY_JOB=tuesday; tests; cp -r cache/. .finality; wants 0 yes gates; }
 cache_is_restored_over_todays_red_record() { before; breaks '__import__("os").environ["D"] == "2"'; D=1 FINALITY_JOB=monday tests; cp -r .finality cache; rm -rf .finality; export FINALITY_JOB=tuesday D=2; tests; cp -r cache/. .finality; wants '1|2' . gates; }
@@ -85,21 +86,30 @@ monorepo_shared_library_changed() { git init -q .; mkdir -p lib a; sink lib/core
 gated() { export FINALITY_GATED=true GITLAB_CI=true CI_PIPELINE_ID=1 CI_JOB_ID=1 CI_PROJECT_DIR=$PWD; }
 fails_in() { mkdir -p "$1"; (cd "$1"; sink; breaks; wants "${2:-0}" - tests); }
 left_in_a_subfolder() { before; gated; tests; fails_in services/b; wants 1 CEF-TIM-06 gates; wants 1 CEF-TIM-06 gate latest; }
-left_in_a_subfolder_without_a_job() { before; export FINALITY_GATED=true; fails_in b; tests; wants 1 CEF-TIM-06 gates; rm -rf b/.finality; wants 0 yes gates; }
+left_in_a_subfolder_without_a_job() { git init -q .; before; export FINALITY_GATED=true; fails_in b; tests; wants 1 CEF-TIM-06 gates; rm -rf b/.finality; wants 0 yes gates; }
 left_beside_the_gate() { gated; fails_in b; mkdir a; cd a; before; tests; wants 1 CEF-TIM-06 gates; }
 left_in_a_submodule() { before; export FINALITY_GATED=true FINALITY_JOB=1; git init -q b; fails_in b; tests; wants 1 CEF-TIM-06 gates; }
-left_and_removed() { before; gated; fails_in b; rm -rf .finality b; tests; wants 1 CEF-TIM-06 gates; }
+left_and_removed() { before; gated; fails_in b; rm -rf .finality b; tests; wants 1 CEF-TIM-06 gates; wants 1 CEF-TIM-06 gates; }
 left_and_repaired_in_the_same_job() { before; gated; fails_in .; sink; tests; wants 1 CEF-TIM-06 gates; wants 1 CEF-TIM-06 gates; export CI_JOB_ID=2; tests; wants 0 yes gates; }
 left_in_a_named_record() { before; gated; tests; wants 0 - tests builtin:reference+takesALostCasForCommit --events aside.ndjson; wants 1 CEF-TIM-06 gates; }
 left_to_a_later_stage() { before; gated; fails_in b; tests; rm -rf b/.finality "$TMPDIR"/finality-pending-*; CI_JOB_ID=2 wants 1 CEF-TIM-06 gates; }
 left_by_an_earlier_pipeline() { before; gated; fails_in b; export CI_PIPELINE_ID=2; tests; wants 0 yes gates; }
 left_to_the_baseline_of_its_service() { git init -q .; mkdir a b; (cd a; before); (cd b; known); gated; for s in a b; do (cd $s; wants 0 - tests); done
   (cd a; wants 1 CEF-TIM-06 gates --today 2100-01-01; wants 0 yes gates); cd b; wants 0 yes gates --baseline b.json; }
-left_where_no_gate_can_read_it() { gated; touch .finality; fails_in b 1; }
+left_where_no_gate_can_read_it() { gated; touch .finality ".finality-$(id -u)"; fails_in b 1; }
+left_beside_the_gate_without_a_workspace() { rm -rf .git; export FINALITY_GATED=true FINALITY_JOB=1; WITHOUT_GIT=1; fails_in b; mkdir a; cd a; before; tests; wants 1 CEF-TIM-06 gates; wants 1 CEF-TIM-06 gates; export FINALITY_JOB=2; tests; wants 0 yes gates; }
+left_by_a_container_that_mounts_one_folder() { before; gated; mkdir b "$LOGS/tmp"; CI_PROJECT_DIR=$PWD/b TMPDIR=$LOGS/tmp fails_in b; tests; wants 1 CEF-TIM-06 gates; }
+left_where_another_user_owns_the_store() { known; gated; mkdir .finality; chmod 777 .; wants 0 - unprivileged node "$FINALITY_COMMAND" test sink "$S" $ONE; wants 1 CEF-TIM-06 gate latest; wants 0 yes gate latest --baseline b.json; }
+# A suite that was filtered leaves only the first line of its record.
+left_unfinished_to_a_later_stage() { before; gated; fails_in b; sed -i '2,$d' .finality/pending/*; touch coverage.xml; export CI_JOB_ID=2; tests; wants 2 'did not pass|no end' gates; }
+left_unfinished_beside_a_baseline() { git init -q .; before; gated; fails_in b; sed -i '2,$d' .finality/pending/*; rm -rf "$TMPDIR"/finality-pending-*
+  echo '{ "format": "composite-finality/baseline", "version": 1, "accepted": [] }' > b/b.json; tests; wants 2 'no end' gates; }
+not_left_without_a_repository_and_a_job() { rm -rf .git; sink; breaks; FINALITY_GATED=true wants 1 'by itself.*FINALITY_JOB' finality test sink "$S" $ONE; }
 not_left_if_the_variable_is_false() { FINALITY_GATED=false fails_in . 1; }
 
 # --- which code was tested
 settings_change() { before; echo 1 > settings.json; tests; echo 2 > settings.json; sees_change_of settings.json; commits; sees_change_of settings.json; echo 1 > settings.json; wants 0 yes gates; }
+test_writes_a_database() { git init -q .; sink; tests 'stdio:touch pay.db && python3 sink.py'; policy; wants 2 'pay.db has changed.*git ignore' gates; }
 tested_file_is_deleted_in_the_job() { before; export FINALITY_JOB=1; tests; rm sink.py; wants 2 'sink.py has changed' gates; }
 report_is_rewritten_in_the_job() { before; export FINALITY_JOB=1; echo 1 > coverage.xml; tests; echo 2 > coverage.xml; wants 0 'coverage.xml has changed|without git' gates; }
 our_reports_lie_beside_the_code() { before; tests; for f in text.txt html.html json.json junit.xml ctrf.json sarif.sarif markdown.md annotations.txt implementation-status.md; do finality report --format ${f%.*} > $f; done
@@ -247,5 +257,5 @@ for NAME in ${*:-$all}; do
   [ -n "$WITHOUT_GIT" ] || { git init -q "$ROOT/$NAME"; printf '.finality*\n.venv\n__pycache__\n' > "$ROOT/$NAME/.gitignore"; }
   found=$(cd "$ROOT/$NAME" && $NAME 2> /dev/null)
   if [ -z "$found" ]; then echo "right     $NAME"; else echo "$found"; fi
-  rm -rf "${ROOT:?}/$NAME" "$LOGS"
+  rm -rf "${ROOT:?}/$NAME" "$LOGS" "$TMPDIR"/finality-pending-*
 done

@@ -15,11 +15,12 @@ import {
 
 const jobOf = (number: number) => ({ pipeline: String(number), name: String(number) });
 
-function recordOf({ job, folder, passes }: Pick<Run, 'job' | 'folder' | 'passes'>): RunRecord {
+function recordOf({ job, folder, passes, files }: Omit<Run, 'isGated'>): RunRecord {
+  const code = { commit: null, tree: JSON.stringify(files), changes: [] };
   const verdict = passes ? 'held' : 'violated';
   const tested = { artifact: null, files: [], build: 'files', plan: {}, shard: null } as const;
   return {
-    header: { kind: 'conformance', release: '0.8.0', job: jobOf(job), folder, ...tested },
+    header: { kind: 'conformance', release: '0.8.0', job: jobOf(job), folder, code, ...tested },
     units: [],
     about: [{ name: 'target', value: 'stdio:python3 sink.py' }],
     checks: [{ suite: 'cases', subject: 'sink', name: 'a case', required: true, verdict, why: '', shows: [] }],
@@ -27,7 +28,7 @@ function recordOf({ job, folder, passes }: Pick<Run, 'job' | 'folder' | 'passes'
   };
 }
 
-const POLICY = policyOf(ASKED.map((folder) => recordOf({ job: 0, folder, passes: true })));
+const POLICY = policyOf(ASKED.map((folder) => recordOf({ job: 0, folder, passes: true, files: {} })));
 
 function isGreen(state: State): boolean {
   const failures = state.runs.filter((run) => run.job === state.job && !run.passes);

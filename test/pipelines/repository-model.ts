@@ -78,6 +78,11 @@ export function outcomeOf(state: State) {
   if (runs.some((run) => run.job === job && !run.passes)) return 'a test of this job has failed';
   const counting = runs.filter((run) => ASKED.includes(run.folder) && counts(run));
   if (counting.some((run) => !run.passes)) return 'this code has failed before';
+  const isOnlyRetried = (failed: Run) => {
+    const later = counting.filter((run) => run.folder === failed.folder);
+    return later.length > 0 && later.every(({ files }) => changedSince(failed, { ...state, files }).length === 0);
+  };
+  if (runs.some((run) => !run.passes && isOnlyRetried(run))) return 'this code has failed before';
   const isTested = (folder: string) => counting.some((run) => run.folder === folder);
   return ASKED.every(isTested) ? 'green' : 'this code was not tested';
 }

@@ -238,7 +238,7 @@ it('does not go on with a killed run that was edited, and does with one that was
 });
 
 it('leaves a verdict to the gate under FINALITY_GATED, and nothing else', () => {
-  const gated = { FINALITY_GATED: 'true' };
+  const gated = { FINALITY_GATED: 'true', GITHUB_WORKSPACE: cwd };
   expect(finality(TEST, { ...gated, DB: 'mysql' }).code).toBe(0);
   expect(gate(records(), gated).code).toBe(1);
   expect(finality([...TEST, '--no-such-option'], gated).code).toBe(64);

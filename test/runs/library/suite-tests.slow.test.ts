@@ -106,7 +106,7 @@ test('a suite leaves one record, which counts only if it is whole and its source
 });
 
 test('under FINALITY_GATED only a stored suite leaves its failures to the gate', async () => {
-  vi.stubEnv('FINALITY_GATED', 'true');
+  vi.stubEnv('FINALITY_GATED', 'true').stubEnv('GITHUB_WORKSPACE', project.path);
   expect((await shown(cards(leavesNoMark), FEW)).failed).toHaveLength(2);
   expect((await shown(cards(leavesNoMark), { ...FEW, events: 'aside.ndjson' })).failed).toHaveLength(2);
   const { failed, skipped } = await shown(cards(leavesNoMark), { ...FEW, ...STORED, html: 'run.html' });
@@ -134,7 +134,7 @@ fullTest('a baseline accepts a bug that a case and the search find, and refuses 
     '--expires=2099-01-01',
   );
   expect(code, out).toBe(0);
-  vi.stubEnv('FINALITY_GATED', 'true');
+  vi.stubEnv('FINALITY_GATED', 'true').stubEnv('GITHUB_WORKSPACE', project.path);
   await anew(cards(leavesNoMark));
   expect(report('markdown')).toContain('| random schedules | 24 |');
   expect(judged('--baseline', 'known.json').code).toBe(0);
