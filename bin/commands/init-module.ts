@@ -14,10 +14,9 @@ export function initModule(file = 'hooks.ts'): void {
   if (testFile === file) throw usageError(`${file}: the name of a TypeScript module must end in .ts or .mts`);
   const values: Readonly<Record<string, string>> = {
     IMPORT: `./${basename(file).replace(/ts$/, 'js')}`,
-    SOURCE: file,
     MODULE: `hooks:module:${file}`,
   };
-  const test = starter('test.ts.template').replace(/IMPORT|SOURCE|MODULE/g, (name) => literal(values[name]));
+  const test = starter('test.ts.template').replace(/IMPORT|MODULE/g, (name) => literal(values[name]));
   const taken = [file, testFile].find((each) => existsSync(each));
   if (taken !== undefined) throw badInput(`${taken} exists already, and is left as it is: name another file`);
   try {
