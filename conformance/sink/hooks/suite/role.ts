@@ -99,7 +99,7 @@ const UNSEEN: Readonly<Record<Sight, string>> = {
 };
 
 const NO_MONEY =
-  'balances that the hooks keep: none was checked, so a double debit would pass there. The option `ledger` checks the money';
+  'their own balances: none was checked, so a double debit would pass. The option `ledger` checks the money';
 
 const isWrongBalance = ({ reason }: Check): boolean => reason?.code === 'hooks/wrong-balance';
 

@@ -89,6 +89,6 @@ describe('kills come at moments of time, and the report says why,', () => {
   test('if the hooks are a function', async () => {
     const run = await testDesign((setting) => new OwnBooks(setting), KILLS);
     expect(run.exitCode, run.text).toBe(0);
-    expect(unseenIn(run)).toContain(`${TIMED}, since the harness does not start the hooks as a command`);
+    expect(unseenIn(run)).toContain(`${TIMED}, since the harness does not start the hooks as a process`);
   });
 });

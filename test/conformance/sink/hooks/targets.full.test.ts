@@ -43,13 +43,13 @@ test.each(['python', ...SHARING])('the starter in %s is green by the commands th
   const share = isWhole ? [] : ['--case', ...shareOf(SHARING.indexOf(language), SHARING.length)];
   expect(run('test', 'sink', target, ...share)).toMatchObject({
     code: 0,
-    text: expect.stringContaining(isWhole ? 'held: 30 passed, 2 skipped (32)' : 'held: '),
+    text: expect.stringContaining(isWhole ? 'held: 30 passed, 9 skipped (39)' : 'held: '),
   });
 });
 
 test('the Stripe preset is green through its file alone', () => {
   const { code, text } = vendor().run('test', 'sink', `hooks:${at('../../../../examples/vendor/stripe.effects.json')}`);
-  expect([code, text]).toEqual([0, expect.stringMatching(/Profile +strict.*held: 29 passed, 3 skipped/s)]);
+  expect([code, text]).toEqual([0, expect.stringMatching(/Profile +strict.*held: 29 passed, 10 skipped/s)]);
 });
 
 test('doctor prints the binding, and no sample', () => {
@@ -120,7 +120,7 @@ describe('a service, by its routes', () => {
     expect(run('gate', 'latest', '--policy', 'policy.json').code).toBe(0);
     expect(run('test', 'sink', file(alone('')), ...sources)).toMatchObject({
       code: 0,
-      text: expect.stringContaining('faults behind the hooks'),
+      text: expect.stringContaining('faults at a provider behind the hooks'),
     });
     expect(run('gate', 'latest', '--policy', 'policy.json')).toMatchObject({
       code: 1,
