@@ -17,6 +17,7 @@ import { thrownOf, thrownText } from '../../../../../io/thrown.ts';
 import { DatabaseRelay } from './relay.ts';
 import { StartedServer } from './started-server.ts';
 import { StatementWatch } from './statement-watch.ts';
+import { queryForDriver, withPostgresDefaults } from './vendor-url.ts';
 
 /** A database behind its relay. */
 export interface RelayedDatabase {
@@ -131,18 +132,17 @@ async function workingAccount(engine: Engine, { accounts, database }: ServerUrl)
 /** `title` names the URL in an error. The harness only passes statements on there, and asks about its own connections. */
 export function onVendorsServer(url: string, title: string, written: WrittenDatabase): DatabaseSource {
   const engine = ENGINES[written.kind];
-  const server = serverAt(url, title, engine);
+  const wholeUrl = written.kind === 'postgres' ? withPostgresDefaults(url, process.env) : url;
+  const server = serverAt(wholeUrl, title, engine);
   const open = async (): Promise<RelayedDatabase> => {
     const account = await workingAccount(engine, server);
     const statements = new StatementWatch(written);
     const relay = await DatabaseRelay.open({ engine, account, enter: (asked) => asked }, statements);
-    const parameters = /\?([^#]*)/.exec(url)?.[1]?.split('&') ?? [];
-    const forDriver = parameters.filter((pair) => server.unused.includes(pair.replace(/=.*/, ''))).join('&');
     const scheme = url.slice(0, url.indexOf(':'));
     return {
       engine,
       statements,
-      url: `${relay.urlOf(server.database ?? '', scheme)}${forDriver && `?${forDriver}`}`,
+      url: `${relay.urlOf(server.database ?? '', scheme)}${queryForDriver(wholeUrl, server.unused)}`,
       directUrl: url,
       connect: () => engine.connect(account, server.database),
     };
@@ -150,7 +150,7 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
   return {
     isShared: true,
     remoteHost: server.accounts.map(remoteHostOf)[0],
-    open: () => remembered(onVendorsServers, JSON.stringify([url, written.ignore]), open),
+    open: () => remembered(onVendorsServers, JSON.stringify([wholeUrl, written.ignore]), open),
   };
 }
 
