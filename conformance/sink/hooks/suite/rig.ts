@@ -79,6 +79,8 @@ export class Rig {
   private instances: Instances | undefined;
   private changes: ChangeWatch | undefined;
   private stopExpectingErrors: (() => void) | undefined;
+  /** An uncaught error is then one of hooks that are dead already. */
+  private isCutting = false;
   private isOver = false;
 
   constructor(
@@ -118,12 +120,12 @@ export class Rig {
     return !this.sharesDatabase && !this.skipsTime;
   }
 
-  /** From now on, an uncaught error of their database's driver is the harness's doing. */
+  /** From now on, an uncaught error of their database's driver is the harness's doing. A skip of time is such a fault too. */
   beforeFault(): void {
-    if (!this.isFunction || this.database === undefined) return;
+    if (!this.isFunction) return;
     this.stopExpectingErrors ??= expectDriverErrors((error) => {
       this.printed(`uncaught after a fault, which counts as a kill: ${thrownText(thrownOf(error))}\n`);
-      this.onDriverError();
+      if (!this.isCutting) this.onDriverError();
     });
   }
 
@@ -139,8 +141,15 @@ export class Rig {
 
   private readonly onClock = <Result>(work: () => Result): Result => (this.clock ? this.clock.inside(work) : work());
 
+  private readonly afterClose = async (): Promise<void> => {
+    this.isCutting = true;
+    await this.database?.cutLeftovers();
+    this.isCutting = false;
+    this.clock?.afterKill();
+  };
+
   private async setUp(): Promise<void> {
-    const { provider, dataDir, printed, onClock } = this;
+    const { provider, dataDir, printed, onClock, afterClose } = this;
     const { source } = this.hooked;
     await provider.open();
     const places = { providerUrl: provider.url, dataDir };
@@ -149,7 +158,6 @@ export class Rig {
     const setting = { ...places, ...(database && { databaseUrl: database.relayed.url }) };
     const variables = { ...(database && variablesFor(database, source)), ...this.clock?.variables };
     const connection = connect(source, { ...setting, printed, variables });
-    const afterClose = async () => database?.cutTransactions();
     this.instances = this.inJavaScript({ setting, printed, variables, onClock, afterClose });
     const { send, start, canReverse, kill } = this.instances ?? connection;
     this.connection = { ...connection, send, start, canReverse, kill };

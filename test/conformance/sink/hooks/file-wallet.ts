@@ -52,6 +52,7 @@ export const wallet =
     const sweepInLoop = async () => {
       while (await sleep(600_000, true, { signal: closed.signal }).catch(() => false)) sweep(300);
     };
+    if (is('sweeps at its start')) sweep(300);
     if (is('sleeping sweeper')) void sweepInLoop();
     return {
       reserve: atomic((books, { key, act, seconds }) => {

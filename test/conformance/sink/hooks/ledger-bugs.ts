@@ -9,6 +9,7 @@ type Bug = readonly [hook: string, code: string, killedBy: string, statement?: s
 export const WALLET_BUGS: Readonly<Record<string, Bug>> = {
   sweeper: ['reserve', 'hold-ends-early', 'time'],
   'sleeping sweeper': ['reserve', 'hold-ends-early', 'time'],
+  'sweeps at its start': ['reserve', 'hold-ends-early', 'time'],
   'lazy expiry': ['reserve', 'hold-ends-early', 'time'],
   'purges posted': ['lookUp', 'forgets-key', 'time'],
   'purges released': ['reserve', 'forgets-key', 'time'],

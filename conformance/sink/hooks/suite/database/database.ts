@@ -108,8 +108,8 @@ export class HooksDatabase implements Watch {
   }
 
   /** For hooks in this process, whose connections outlive a kill. */
-  async cutTransactions(): Promise<void> {
-    if (!this.hasTurn || !this.relayed.statements.cutTransactions()) return;
+  async cutLeftovers(): Promise<void> {
+    if (!this.hasTurn || !this.relayed.statements.cutLeftovers()) return;
     this.user.beforeFault();
     await sleep(LOOK_MS);
   }

@@ -14,6 +14,9 @@ import { callWithStop, expectStatements, faultsAt, STOP_FAULTS, type StopPoint }
 /** Without a ledger the orders come out of the vendor's stock, which need cover only about 70. */
 const MOST_POINTS = { withLedger: 40, without: 8 } as const;
 
+const ONE_INSTANCE =
+  'several replicas of the hooks: concurrent calls went to one instance, so a lock within one process passes';
+
 /** A way through the code of a hook, by the state in which its call finds the order. */
 interface Path {
   ready(trial: HooksTrial): Promise<Order>;
@@ -95,6 +98,7 @@ export async function meetStatements(trial: HooksTrial, name: keyof Hooks): Prom
         await conclude(trial, hook, order);
       }
   }
+  trial.unseen.add(ONE_INSTANCE);
   if (stops > 0) return;
   const why = `${name.toLowerCase()} sends no statement through the relay`;
   trial.unseen.add(`races and faults in the database, where ${why}`);

@@ -35,6 +35,8 @@ const BEGINS = /^(begin|start transaction)\b/i;
 const ENDS = /(^|; ?)(commit|end|rollback(?!.*\bto\b))\b[^;]*$/i;
 /** Some messages that are no statements never get a response. */
 const RESPONSE_MS = 250;
+/** One pool that all starts share stays below this. */
+const MOST_LEFT_OPEN = 20;
 
 export class StatementWatch {
   /** It rises with whatever passes in either direction. */
@@ -104,11 +106,15 @@ export class StatementWatch {
     });
   }
 
-  /** Frees the locks of open transactions, as the death of a process does. Returns whether there was one. */
-  cutTransactions(): boolean {
-    const open = [...this.connections].filter(({ isInTransaction }) => isInTransaction);
-    for (const connection of open) connection.hangUp();
-    return open.length > 0;
+  /**
+   * Frees the locks of open transactions, as the death of a process does. It also cuts the oldest of too many connections, since a pool
+   * for each start that nobody ends would use up those of the server. Returns whether it has cut any.
+   */
+  cutLeftovers(): boolean {
+    const surplus = this.connections.size - MOST_LEFT_OPEN;
+    const leftovers = [...this.connections].filter(({ isInTransaction }, index) => isInTransaction || index < surplus);
+    for (const connection of leftovers) connection.hangUp();
+    return leftovers.length > 0;
   }
 
   private async deal(statement: Statement, connection: Connection): Promise<void> {

@@ -11,6 +11,7 @@ import { type Balance, balanceIn, differenceOf, dueOf } from './due.ts';
 export const OPENING_FUNDS = 1_000_000;
 export const CURRENCY = 'EUR';
 const RETRY_MS = 100;
+const NAME_PREFIX = 'test-';
 
 export type AccountId = string | number;
 
@@ -39,13 +40,14 @@ export interface Charge {
 }
 
 /** The hooks may still be making their tables, and a replica may not have the account yet. */
-async function patiently<T>(name: string, work: () => Promise<T>): Promise<T> {
+async function patiently<T>(name: string, work: () => Promise<T>, hint = ''): Promise<T> {
   for (const deadline = preciseTime() + SETTLING_MS; ; await sleep(RETRY_MS)) {
     const isLastTry = preciseTime() > deadline;
     try {
       return await work();
     } catch (error) {
-      if (isLastTry) throw new CouldNotRun('adapter', `\`ledger.${name}\` failed: ${thrownText(thrownOf(error))}`);
+      if (isLastTry)
+        throw new CouldNotRun('adapter', `\`ledger.${name}\` failed: ${thrownText(thrownOf(error))}${hint}`);
     }
   }
 }
@@ -108,7 +110,9 @@ export class Accounts {
   }
 
   private read(id: AccountId): Promise<Balance> {
-    return patiently('balance', async () => balanceIn(await this.ledger.balance(id)));
+    const isIdInDoubt = !this.isOpeningChecked && !String(id).startsWith(NAME_PREFIX);
+    const hint = `. \`ledger.open\` has returned ${id}, which was taken for the account's id: if it is none, return nothing`;
+    return patiently('balance', async () => balanceIn(await this.ledger.balance(id)), isIdInDoubt ? hint : '');
   }
 
   private idOf(account: TestAccount): Promise<AccountId> {
@@ -118,7 +122,7 @@ export class Accounts {
 
   private async open(funds: number): Promise<AccountId> {
     const id = await patiently('open', async () => {
-      const name = `test-${randomBytes(7).toString('hex')}`;
+      const name = `${NAME_PREFIX}${randomBytes(7).toString('hex')}`;
       return idIn(await this.ledger.open(name, funds)) ?? name;
     });
     if (!this.isOpeningChecked || funds !== OPENING_FUNDS) await this.checkOpening(id, funds);

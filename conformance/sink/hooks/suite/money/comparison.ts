@@ -10,7 +10,7 @@ import type { Breach } from '../judge.ts';
 import type { Audit } from '../own-books.ts';
 import { SETTLING_MS } from '../retries.ts';
 import type { TestAccount } from './accounts.ts';
-import { differenceOf, dueOf, type Position, positionAfter } from './due.ts';
+import { type Balance, differenceOf, dueOf, type Position, positionAfter } from './due.ts';
 
 export const BROKEN_BEFORE = '`always` in the cases before whose first call it failed already';
 
@@ -61,7 +61,11 @@ export class MoneyComparison {
 
   /** Compares what the calls since the last time have touched. */
   async afterCalls(): Promise<void> {
-    for (const account of this.uncompared) if (this.lagMs === undefined) await this.compare(account);
+    for (const account of this.uncompared) {
+      /** The responses alone show an overdraft, and a release would undo it before the end of the case. */
+      const isOverdrawn = this.dueIn(account).free < 0;
+      if (this.lagMs === undefined || isOverdrawn) await this.compare(account);
+    }
     if (this.isInvariantDue && this.lagMs === undefined) await this.ask(this.invariant);
   }
 
@@ -117,8 +121,13 @@ export class MoneyComparison {
   private async differenceIn(account: TestAccount): Promise<string | undefined> {
     const { accounts } = this.driver;
     if (accounts === undefined || accounts.hasForeignAct) return undefined;
-    const positions = [...account.orders.keys()].flatMap((order) => this.positions.get(order) ?? []);
-    return differenceOf(await accounts.balanceOf(account), dueOf(account.funds, positions));
+    const due = this.dueIn(account);
+    return differenceOf(await accounts.balanceOf(account), due);
+  }
+
+  private dueIn({ funds, orders }: TestAccount): Balance {
+    const positions = [...orders.keys()].flatMap((order) => this.positions.get(order) ?? []);
+    return dueOf(funds, positions);
   }
 
   /** What a look has found does not count if another call has begun meanwhile. */

@@ -26,7 +26,7 @@ const JOB_MS = 200;
 const REST_MS = 3_000;
 
 const OUTSIDE_FUNCTION =
-  'timers that the hooks start outside createHooks and their calls, as at import, and jobs in other threads or processes: their clocks were not moved. hooks:module:FILE moves all timers of a module';
+  'timers that the hooks start outside createHooks and their calls, as at import, other threads or processes, and SQLite: their clocks were not moved. hooks:module:FILE moves all clocks of a module';
 const OUTSIDE_PROCESS = 'jobs and servers that the hooks do not start themselves: their clocks were not moved';
 const OF_SERVER = "expiry by the database's own clock, such as now(), which was not moved";
 const ONLY_IF_STARTED = 'it moves only in a server that the test starts, as with `database: { kind, setup }`';
@@ -105,6 +105,11 @@ export class HooksClock {
       await this.step(stretchEnd - this.now);
       await this.rest();
     }
+  }
+
+  /** The timers of a process die with it. Those of a function would fire on books that its `close` has closed. */
+  afterKill(): void {
+    this.local?.leaveTimers();
   }
 
   close(): void {

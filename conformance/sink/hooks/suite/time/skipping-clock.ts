@@ -24,6 +24,7 @@ const isCleared = (handle: NodeJS.Timeout): boolean => Reflect.get(handle, '_des
 export class SkippingClock {
   private skippedMs = 0;
   private readonly timers = new Map<NodeJS.Timeout, Timer>();
+  private readonly inRealTime = new WeakSet<NodeJS.Timeout>();
   private readonly routed = this.functions();
   private readonly unroute = routeClocks();
 
@@ -44,7 +45,8 @@ export class SkippingClock {
   *fireDue(): Generator<unknown> {
     const now = this.elapsed;
     for (const [handle, timer] of this.pending) {
-      if (timer.dueAt > now || this.timers.get(handle) !== timer || isCleared(handle)) continue;
+      if (timer.dueAt > now || this.timers.get(handle) !== timer) continue;
+      if (isCleared(handle) || this.inRealTime.has(handle)) continue;
       try {
         yield timer.fire();
       } catch (error) {
@@ -53,6 +55,11 @@ export class SkippingClock {
         });
       }
     }
+  }
+
+  /** No present timer will fire early. They are not cleared, since some may be those of a pool that others use too. */
+  leaveTimers(): void {
+    for (const handle of this.timers.keys()) this.inRealTime.add(handle);
   }
 
   /** Whatever the hooks have left running is back in real time, so that it cannot end the reservations of later cases. */
@@ -68,7 +75,9 @@ export class SkippingClock {
 
   private get pending(): readonly (readonly [NodeJS.Timeout, Timer])[] {
     for (const handle of this.timers.keys()) if (isCleared(handle)) this.timers.delete(handle);
-    return [...this.timers].sort(([, one], [, other]) => one.dueAt - other.dueAt);
+    return [...this.timers]
+      .filter(([handle]) => !this.inRealTime.has(handle))
+      .sort(([, one], [, other]) => one.dueAt - other.dueAt);
   }
 
   private start(repeats: boolean, callback: Callback, ms: number, values: readonly unknown[]): NodeJS.Timeout {

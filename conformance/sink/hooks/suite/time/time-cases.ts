@@ -16,6 +16,8 @@ const MORE_THAN_A_DAY_MS = 25 * 3_600_000;
 const LATE_TRIES = 3;
 
 const BOOKS_ELSEWHERE = 'the books are not in `dataDir` (FINALITY_DATA_DIR), and no `database` is given';
+const PAST_THE_RELAY = 'the hooks do not connect to `databaseUrl`, so their books may be in any database';
+const KILLED_IN_SKIP = `${WITHOUT_TIME}, by a timer: an uncaught error ended the hooks while time was skipped`;
 const CLOCKS_DISAGREE =
   'the hooks do not work while their clock and that of their database disagree. A server that the test starts moves with them';
 
@@ -25,8 +27,12 @@ export async function clockOrWhyNot(trial: HooksTrial): Promise<HooksClock | str
   const { clock, database } = driver.rig;
   if (clock === undefined || trial.callsProvider)
     return whyTimeStands(trial.options, driver.sight) ?? 'no clock was asked for';
+  const statements = database?.relayed.statements;
+  const trafficBefore = statements?.traffic;
   const order = await posted(trial);
-  if (database === undefined && (await driver.lookUpElsewhere(order)) !== 'absent') return BOOKS_ELSEWHERE;
+  const isRelayed = statements?.traffic !== trafficBefore;
+  if (!isRelayed && (await driver.lookUpElsewhere(order)) !== 'absent')
+    return database === undefined ? BOOKS_ELSEWHERE : PAST_THE_RELAY;
   await trial.finish('lookUp', order);
   await clock.rest();
   return clock.whyNot ?? clock;
@@ -58,10 +64,23 @@ async function skip(trial: HooksTrial, clock: HooksClock, end: number, text: str
   await trial.money.compareAll();
   driver.note('timer', text);
   driver.rig.beforeFault();
+  const eventsBefore = driver.history.events.length;
   await clock.skipTo(end);
+  const meanwhile = driver.history.events.slice(eventsBefore);
+  if (meanwhile.some((event) => event.type === 'note' && event.kind === 'crash'))
+    trial.unmovedClocks.add(KILLED_IN_SKIP);
   for (const line of clock.unmoved) trial.unmovedClocks.add(line);
   if (clock.isSkewed && !(await driver.aside(() => worksDespiteSkew(trial))))
     throw withoutVerdict(trial, CLOCKS_DISAGREE);
+}
+
+/** Many services tidy up when they start. It is tried only with a ledger, whose balances show what the start has done. */
+async function restarted({ driver, options }: HooksTrial): Promise<boolean> {
+  if (driver.accounts === undefined || options.target.cannotCrash !== null) return false;
+  await driver.kill();
+  await driver.prepare();
+  await driver.rig.database?.untilWorkEnds();
+  return true;
 }
 
 /** `since`: a time on the clock before which no open reservation was made. */
@@ -69,11 +88,15 @@ export async function almostExpire(trial: HooksTrial, clock: HooksClock, order: 
   const { holdMs } = order.call;
   const passed = `${Math.round((holdMs - LEFT_MS) / 1000)} s of the ${Math.ceil(holdMs / 1000)} s that reserve was given`;
   await skip(trial, clock, since + holdMs - LEFT_MS, `${passed} pass`);
-  for (const each of trial.driver.history.orders) if (each.phase === 'held') each.outlived = 'a wait';
-  await anotherOrderComesAndGoes(trial, order);
-  if (clock.now > since + holdMs - LEAST_LEFT_MS)
-    throw new NotReached('the hooks were so slow that the reservation may rightly have expired');
-  await trial.money.compareAll({ hook: 'reserve', code: 'hooks/hold-ends-early' }, `After ${passed}`);
+  const expectHeld = async (when: string): Promise<void> => {
+    for (const each of trial.driver.history.orders) if (each.phase === 'held') each.outlived = 'a wait';
+    await anotherOrderComesAndGoes(trial, order);
+    if (clock.now > since + holdMs - LEAST_LEFT_MS)
+      throw new NotReached('the hooks were so slow that the reservation may rightly have expired');
+    await trial.money.compareAll({ hook: 'reserve', code: 'hooks/hold-ends-early' }, when);
+  };
+  await expectHeld(`After ${passed}`);
+  if (await restarted(trial)) await expectHeld(`After ${passed}, and a restart`);
 }
 
 /** `blame` is given once the same calls have gone well before the day passed. */
@@ -106,6 +129,7 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   for (const each of orders) await expectKnown(trial, each);
   const abandoned = trial.canReserve && trial.driver.accounts !== undefined ? await held(trial, {}) : undefined;
   await skip(trial, clock, clock.now + MORE_THAN_A_DAY_MS, 'a day passes');
+  await restarted(trial);
   /** It may have expired by now, and its money must come back exactly once either way. */
   if (abandoned !== undefined) await answered(trial, 'release', abandoned);
   await trial.money.afterCalls();

@@ -2,7 +2,8 @@
 import { join } from 'node:path';
 import { hooksSchedules, runSchedule } from 'composite-finality/fast-check';
 import fc from 'fast-check';
-import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import pg from 'pg';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type CreateHooks, runConformance } from '../../../../../index.ts';
 import { PASSWORD, Postgres, serverFolder } from '../../../../runs/queue/postgres.ts';
 import { sampleOf, searchRows, sizeOf } from '../../../../search.ts';
@@ -69,7 +70,8 @@ test('a rejection that nobody handles after a fault counts as a kill', async () 
     };
     return { ...hooks, lookup };
   });
-  const { ok, text } = await suite({ cases: ['hooks-lookup-statements'] }, careless);
+  const { ok, text, result } = await suite({ cases: ['hooks-lookup-statements'] }, careless);
+  expect(result.unseen).toContainEqual(expect.stringContaining('a lock within one process passes'));
   expect(ok, text).toBe(true);
   expect(careless.mock.calls.length).toBeGreaterThan(1);
 });
@@ -96,6 +98,32 @@ test('a pool that bypasses the relay is not judged, unless a module reads its en
     const hooks = wallet.createHooks({ databaseUrl: process.env.WALLET_URL });
     export const createHooks = () => hooks;`;
   expect((await testModule(module, { database, ledger, cases })).text).toContain('held: 1 passed');
+});
+
+test('no time is skipped for a pool that bypasses the relay', async () => {
+  await newTables('right-locks');
+  const { result } = await suite({ cases: ['hooks-time'] }, () => createHooks({ databaseUrl: database }));
+  expect(result.unseen).toContainEqual(
+    expect.stringContaining('no time could be skipped, since the hooks do not connect'),
+  );
+});
+
+test('connections that no `close` ends do not use up those of the server', async () => {
+  await newTables('right-locks');
+  await postgres.query(`create role leaky login password '${PASSWORD}' connection limit 35 in role shop`, 'wallet');
+  const clients: pg.Client[] = [];
+  onTestFinished(async () => void (await Promise.all(clients.map((client) => client.end()))));
+  const leaky: CreateHooks = async (setting) => {
+    const opened = Array.from({ length: 8 }, () => new pg.Client(setting.databaseUrl));
+    clients.push(...opened);
+    await Promise.all(opened.map((client) => client.connect()));
+    return createHooks(setting);
+  };
+  const { ok, text } = await suite(
+    { database: postgres.urlOf('wallet', { user: 'leaky' }), cases: ['hooks-restarts'] },
+    leaky,
+  );
+  expect([ok, clients.length], text).toEqual([true, 48]);
 });
 
 test('the record and the regression line name the options, and have no password', async () => {

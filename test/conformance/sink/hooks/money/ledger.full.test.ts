@@ -34,24 +34,27 @@ test('a right wallet with a fee, a limit, an expiry and acts of its own passes',
 });
 
 test.concurrent.each([
-  ['', []],
-  ['gives nothing back', ['release hooks/wrong-balance']],
-])('a balance that lags gives the same verdict on the wallet "%s"', async (trait, blamed) => {
+  ['', 'plain', []],
+  ['', 'last-funds', []],
+  ['overdraws', 'last-funds', ['reserve hooks/wrong-balance']],
+  ['gives nothing back', 'plain', ['release hooks/wrong-balance']],
+])('a balance that lags gives the same verdict on the wallet "%s" in the case %s', async (trait, id, blamed) => {
   const replica = new Map<string, number>();
   const balance: Ledger['balance'] = (fields) => {
     const { free } = ledger.balance(fields);
     setTimeout(() => replica.set(fields.account, free), 200);
     return { free: replica.get(fields.account) ?? null };
   };
-  expect(await tested(wallet(trait), 'plain', { ledger: { ...ledger, balance } })).toMatchObject({
+  expect(await tested(wallet(trait), id, { ledger: { ...ledger, balance } })).toMatchObject({
     exitCode: blamed.length,
     blamed,
   });
 });
 
-test.concurrent.each([
+test.concurrent.each<[object, number, string]>([
   [{ open: () => {} }, 2, 'a new account has free 0. Expected free 1000000'],
   [{ balance: () => Promise.reject(new Error('no table')) }, 3, '`ledger.balance` failed: "no table"'],
+  [{ open: () => 1, balance: () => undefined }, 3, "has returned 1, which was taken for the account's id"],
   [{ act: async () => ({}) }, 3, 'not in a promise'],
 ])('a mistake in the ledger blames no hook (%#)', async (mistake, exitCode, why) => {
   expect(await tested(wallet(), 'plain', { ledger: { ...ledger, ...mistake } })).toMatchObject(saying(exitCode, why));
@@ -87,6 +90,31 @@ test('a repeating timer fires a bounded number of times', async () => {
   expect(await tested(ticking, 'time')).toMatchObject({ exitCode: 0 });
   expect(last - Date.now()).toBeGreaterThan(86_400_000);
   expect(early).toBeLessThan(2_500);
+});
+
+test('a timer that `close` leaves does not fire early', async () => {
+  const firedWhile = new Set();
+  const expiring: CreateHooks = async (setting) => {
+    const hooks = await wallet()(setting);
+    let state = 'open';
+    setInterval(() => firedWhile.add(state), 3_000_000).unref();
+    const close = () => {
+      state = 'closed';
+      return hooks.close?.();
+    };
+    return { ...hooks, close };
+  };
+  expect([(await tested(expiring, 'time')).exitCode, ...firedWhile]).toEqual([0, 'open']);
+});
+
+test("a driver's uncaught timeout in a skip is a kill, also without `database`, and the pass says so", async () => {
+  const impatient: CreateHooks = (setting) => {
+    setTimeout(() => Promise.reject(Object.assign(new Error('timeout'), { code: 'ETIMEDOUT' })), 3_000_000).unref();
+    return wallet()(setting);
+  };
+  expect(await tested(impatient, 'time', { verbose: true })).toMatchObject(
+    saying(0, 'an uncaught error ended the hooks'),
+  );
 });
 
 test('a schedule can let time pass', async () => {
