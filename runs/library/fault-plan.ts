@@ -4,8 +4,13 @@ import { parsed } from '../../model/input.ts';
 import { isJsonObject } from '../../model/json/canonical-json.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { Act } from '../../sims/composite/act.ts';
-import { type Recording, recordingOf, violationsOf } from '../../sims/run/run.ts';
-import { type PlanLanguage, readFaultPlan } from '../../sims/simulator/plan-language.ts';
+import { type Recording, recordingOf } from '../../sims/run/run.ts';
+import {
+  type FinishedRun,
+  type PlanLanguage,
+  readFaultPlan,
+  type Verdicts,
+} from '../../sims/simulator/plan-language.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
 import { compositePlanLanguage } from '../../sims/systems/composite/simulated/planned-faults.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
@@ -46,13 +51,14 @@ export class PlanRun<Id extends string, Entry> {
   /** Every observation, in order. Most runs are only judged, so it is recorded by a second run when it is first read. */
   declare readonly trace: readonly Observation[];
   /** The properties that the run violates, each with the `seq` of the observation that completed the violation. */
-  readonly violations: readonly { readonly property: Id; readonly at: number }[];
+  declare readonly violations: readonly { readonly property: Id; readonly at: number }[];
   /** False if the run reached its limit of events. It then says nothing about closure. */
   readonly quiet: boolean;
   readonly #subject: PlanSubject<Entry>;
   readonly #plan: readonly Entry[];
   readonly #entriesAsGiven: readonly Entry[];
-  readonly #unjudged: readonly number[];
+  readonly #finished: FinishedRun;
+  #allVerdicts: Verdicts | undefined;
   #recording: Recorded | undefined;
   #unapplied: readonly Entry[] | undefined;
 
@@ -63,23 +69,31 @@ export class PlanRun<Id extends string, Entry> {
     /** The copies keep a later change of the plan from changing the trace. */
     this.#plan = this.#entriesAsGiven.map((entry) => ({ ...entry }));
     const { simulation, faults } = subject.language.scriptOf(this.#plan);
-    const outcome = simulation.runUnder(faults);
-    this.violations = violationsOf(subject.system, simulation, outcome).map(({ property, at }) => ({
-      property: property as Id,
-      at,
-    }));
-    this.quiet = outcome.quiet;
-    this.#unjudged = simulation.unjudged();
-    Object.defineProperty(this, 'trace', PlanRun.#TRACE);
+    this.#finished = simulation.finishUnder(faults);
+    this.quiet = this.#finished.quiet;
+    Object.defineProperties(this, PlanRun.#COMPUTED_WHEN_READ);
   }
 
-  /** The getter belongs to each run, and not to the class, so that a spread, JSON and `toEqual` see the trace. */
-  static readonly #TRACE: PropertyDescriptor = {
-    enumerable: true,
-    get(this: PlanRun<string, unknown>) {
-      return this.#recorded.trace;
+  /** These getters belong to each run, and not to the class, so that a spread, JSON and `toEqual` see them. */
+  static readonly #COMPUTED_WHEN_READ: PropertyDescriptorMap = {
+    trace: {
+      enumerable: true,
+      get(this: PlanRun<string, unknown>) {
+        return this.#recorded.trace;
+      },
+    },
+    violations: {
+      enumerable: true,
+      get(this: PlanRun<string, unknown>) {
+        this.#allVerdicts ??= this.#finished.verdictsOn(this.#subject.system.properties);
+        return this.#allVerdicts.violations;
+      },
     },
   };
+
+  #verdictsOn(ids: readonly Id[]): Verdicts {
+    return this.#finished.verdictsOn(propertiesNamed(this.#subject.system, ids));
+  }
 
   get #recorded(): Recorded {
     this.#recording ??= record(this.#subject, this.#plan);
@@ -96,15 +110,12 @@ export class PlanRun<Id extends string, Entry> {
 
   /** What the first violation of these properties is, in one sentence. Without arguments, of all that the draft claims. */
   violation(...properties: readonly Id[]): string | undefined {
-    return firstViolation(this.#subject.system, this, properties)?.text;
+    return firstViolation(this.#subject.system, this.#verdictsOn(properties), properties)?.text;
   }
 
   /** Says in one sentence which of these properties the run does not decide, if there is one. */
   undecided(...properties: readonly Id[]): string | undefined {
-    const { system } = this.#subject;
-    const open = propertiesNamed(system, properties).filter((each) =>
-      this.#unjudged.includes(system.properties.indexOf(each)),
-    );
+    const open = this.#verdictsOn(properties).unjudged;
     const why = this.quiet ? 'the run ends in doubt' : 'the run has reached its limit of events';
     return open.length === 0 ? undefined : `${open.map(({ id }) => id).join(', ')} could not be judged, since ${why}`;
   }
@@ -112,7 +123,9 @@ export class PlanRun<Id extends string, Entry> {
   /** Throws, with the steps, if the run violates one of these properties or does not decide it. */
   assertHolds(...properties: readonly Id[]): void {
     const { system } = this.#subject;
-    const violation = firstViolation(system, this, properties);
+    const verdicts = this.#verdictsOn(properties);
+    if (verdicts.violations.length === 0 && verdicts.unjudged.length === 0) return;
+    const violation = firstViolation(system, verdicts, properties);
     if (violation !== undefined)
       throw new Error([violation.text, ...stepsOf(system, this.#recorded, violation.at)].join('\n'));
     const undecided = this.undecided(...properties);

@@ -3,6 +3,8 @@
  * entries that one document allows. The same table is used to read a plan and to draw one, so every drawn plan can be read.
  */
 import { type InputProblem, type Parsed, parsed, pointerOf, refused } from '../../model/input.ts';
+import type { Property } from '../../properties/property.ts';
+import type { Violation } from '../run/run.ts';
 import type { AnyScenario, RunOutcome, Simulation } from '../system.ts';
 import type { Faults } from './faults.ts';
 
@@ -28,13 +30,24 @@ export interface EntryKind {
   readonly isUsual?: true;
 }
 
+export interface Verdicts {
+  readonly violations: readonly Violation[];
+  /** The properties that the run does not decide. */
+  readonly unjudged: readonly Property[];
+}
+
+export interface FinishedRun {
+  readonly quiet: boolean;
+  verdictsOn(properties: readonly Property[]): Verdicts;
+}
+
 /** A simulation that asks for its faults by name, so that a plan can answer. */
 export interface PlannableSimulation extends Simulation {
   readonly act: unknown;
   readonly scenario: AnyScenario;
   runUnder(faults: Faults): RunOutcome;
-  /** The places of the properties that the last run could not decide. */
-  unjudged(): readonly number[];
+  /** The same run, of which the caller may later ask for the verdicts that it needs. */
+  finishUnder(faults: Faults): FinishedRun;
 }
 
 /** A plan, ready to run once. Plans with the same settings share their simulation. */

@@ -47,6 +47,8 @@ export interface WorldRules {
   readonly maximumSteps: number;
 }
 
+type End = 'quiet' | 'too many steps';
+
 export class World<Machine extends Actor, OwnEvent> {
   now = 0;
   faults: Faults = new PlannedFaults();
@@ -84,7 +86,13 @@ export class World<Machine extends Actor, OwnEvent> {
   // ---- the clock ----------------------------------------------------------------------------------------------------
 
   /** Lets the clock jump from each event to the next, and says why the run has ended. */
-  run(): 'quiet' | 'too many steps' {
+  run(): End {
+    const end = this.takeEvents();
+    this.agenda.clear();
+    return end;
+  }
+
+  private takeEvents(): End {
     const { agenda, rules, protocol } = this;
     for (let event = agenda.takeNext(); event !== undefined; event = agenda.takeNext()) {
       const standsStill = agenda.dueAt > Math.max(this.lastProgressAt, rules.faultsEndAt) + rules.quietAfter;

@@ -6,7 +6,12 @@ import { CHILD_PLACE, EFFECT, HEARD, LETTER, WHOLE_PLACE } from '../../../../pro
 import type { Effect } from '../../../../properties/joint-monitor.ts';
 import { NO_PROPERTIES, type PropertySet } from '../../../../properties/property-set.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
+import type { FinishedRun } from '../../../simulator/plan-language.ts';
 import type { Counters } from '../../../system.ts';
+import { verdictsOn } from './chosen-monitors.ts';
+
+/** Plans use hundreds of simulators, so none keeps the room that its longest run has needed. */
+const MOST_KEPT_WORDS = HEARD * 1_024;
 
 export class Observed {
   /** Per monitor: `seq` of the observation that completed its first violation in the last run, or -1. */
@@ -76,15 +81,11 @@ export class Observed {
     return this.violated;
   }
 
-  /** The monitors that one of the first `count` observations has left without a verdict. */
-  unjudged(count: number): readonly number[] {
-    const { effects } = this.compiled.judge;
-    const monitors: number[] = [];
-    for (let seq = 0; seq < count; seq++) {
-      const { unjudged } = effects[this.kept[HEARD * seq + EFFECT] as number] as Effect;
-      if (unjudged.length > 0) monitors.push(...unjudged);
-    }
-    return monitors;
+  /** Copies the first `count` observations, so that they can be judged after further runs. */
+  judgeLater(count: number): FinishedRun['verdictsOn'] {
+    const heard = this.kept.slice(0, HEARD * count);
+    if (this.kept.length > MOST_KEPT_WORDS) this.kept = new Int32Array(MOST_KEPT_WORDS);
+    return (properties) => verdictsOn(properties, this.compiled, heard, this.tuples);
   }
 
   private findViolations(count: number): PropertySet {

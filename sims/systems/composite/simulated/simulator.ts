@@ -10,7 +10,7 @@ import type { Choices } from '../../../run/choices.ts';
 import type { Standing } from '../../../run/standing.ts';
 import type { Faults } from '../../../simulator/faults.ts';
 import type { Link, MachineEvent, Timer } from '../../../simulator/parties.ts';
-import type { PlannableSimulation } from '../../../simulator/plan-language.ts';
+import type { FinishedRun, PlannableSimulation } from '../../../simulator/plan-language.ts';
 import { NO_CAUSE, type Protocol, type VisibleFault } from '../../../simulator/world.ts';
 import { Counters, type RunOutcome, type Simulation } from '../../../system.ts';
 import { hasBoundPassed, startBound } from './bounds.ts';
@@ -50,13 +50,25 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     this.violatedAt = this.current.observed.violatedAt;
   }
 
-  /** Runs until only retries are left, or until the limit of steps. */
-  runUnder(faults: Faults): RunOutcome {
+  /** Runs until only retries are left, or until the limit of steps, and returns whether it was the first. */
+  private runToEnd(faults: Faults): boolean {
     const run = this.current;
     run.reset(faults);
     beginRun(run, this.issuedLetter);
     const quiet = run.world.run() === 'quiet';
     endRun(run, quiet);
+    return quiet;
+  }
+
+  finishUnder(faults: Faults): FinishedRun {
+    const { observed, world } = this.current;
+    const quiet = this.runToEnd(faults);
+    return { quiet, verdictsOn: observed.judgeLater(world.observations) };
+  }
+
+  runUnder(faults: Faults): RunOutcome {
+    const run = this.current;
+    const quiet = this.runToEnd(faults);
     /** No party depends on the monitors, so they run over all observations at the end. */
     const violated = run.observed.judge(run.world.observations, this.counters);
     return { violated, events: run.world.steps, quiet, hash: run.observed.hash };
@@ -216,10 +228,6 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   private get drawnFaults(): DrawnCompositeFaults {
     this.adapter ??= new DrawnCompositeFaults(this.current);
     return this.adapter;
-  }
-
-  unjudged(): readonly number[] {
-    return this.current.observed.unjudged(this.current.world.observations);
   }
 
   standing(index: number): readonly Standing[] {

@@ -9,11 +9,12 @@ import type { ObservationBody } from '../../../../model/observation.ts';
 import type { Output } from '../../../../model/outputs.ts';
 import type { Choices } from '../../../run/choices.ts';
 import { Listener } from '../../../run/listener.ts';
+import { violationsOf } from '../../../run/run.ts';
 import type { Standing } from '../../../run/standing.ts';
 import { USUAL_DURATION } from '../../../run/timers.ts';
 import type { FaultPoint, Faults } from '../../../simulator/faults.ts';
 import type { Link, MachineEvent, Timer } from '../../../simulator/parties.ts';
-import type { PlannableSimulation } from '../../../simulator/plan-language.ts';
+import type { FinishedRun, PlannableSimulation } from '../../../simulator/plan-language.ts';
 import { NO_CAUSE, type Protocol, type VisibleFault, World } from '../../../simulator/world.ts';
 import { Counters, type RunOutcome, type Simulation } from '../../../system.ts';
 import type { CompiledDelegation } from '../compiled-delegation.ts';
@@ -110,8 +111,19 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     return { violated: listener.violated, events: world.steps, quiet, hash: listener.hash };
   }
 
-  unjudged(): readonly number[] {
-    return this.listener.unjudged;
+  /** All monitors run at once here, since the return of the organization depends on them. */
+  finishUnder(faults: Faults): FinishedRun {
+    const outcome = this.runUnder(faults);
+    const all = this.compiled.judge.monitors.map(({ property }) => property);
+    const violations = violationsOf({ properties: all }, this, outcome);
+    const unjudged = this.listener.unjudged.map((place) => all[place]?.id);
+    return {
+      quiet: outcome.quiet,
+      verdictsOn: (properties) => ({
+        violations: violations.filter(({ property }) => properties.some(({ id }) => id === property)),
+        unjudged: properties.filter(({ id }) => unjudged.includes(id)),
+      }),
+    };
   }
 
   standing(task: number): readonly Standing[] {
