@@ -116,18 +116,21 @@ describe('a tutorial', () => {
 });
 
 describe('the README', () => {
-  it('shows a double charge that its command really prints', () => {
-    const blocks = blocksOf('README.md');
-    const [commands, printed] = blocks.slice(blocks.findIndex(({ text }) => text.includes('test effects')));
-    const [install, command = ''] = commands?.text.split('\n') ?? [];
-    const text = `${command.replace('npm run -s finality --', 'finality')}\n`;
-    const { output = '' } = runBlocks([{ info: 'sh', text, follows: false }]).ran[0] ?? {};
-    const shown = printed?.text.trim() ?? '';
-    expect(install).toBe('npm ci');
-    expect(shown.split('\n').length).toBeLessThanOrEqual(15);
-    expect(shown).toMatch(/^FAIL +charge took effect twice.*Cause .*Fix /s);
-    expect(output.trimEnd().split('\n').length).toBeLessThanOrEqual(45);
-    expect(output).not.toContain(' …\n');
-    expect(output).toContain(shown);
+  const outputsOf = (page: string) => blocksOf(page).flatMap(({ info, text }) => (info === 'text' ? [text] : []));
+
+  it.each([
+    [VENDOR, 'HOOK-RESERVE'],
+    [CI, 'policy'],
+  ])('quotes an output that the commands of %s print', (page, word) => {
+    const shown = outputsOf('README.md').find((text) => text.includes(word)) ?? expect.unreachable();
+    expect(missingFrom({ output: outputsOf(page).join('\n'), shown: shown.trimEnd() })).toEqual([]);
   });
+});
+
+it('the report on a double charge fits on a screen, with its cause and its fix', () => {
+  const text = 'finality test effects examples/effects/shop/shop.effects.json --depth 1 --yes-sandbox\n';
+  const { output = '' } = runBlocks([{ info: 'sh', text, follows: false }]).ran[0] ?? {};
+  expect(output).toMatch(/^FAIL +charge took effect twice.*Cause .*under a new idempotency key.*Fix +derive the key/ms);
+  expect(output.trimEnd().split('\n').length).toBeLessThanOrEqual(45);
+  expect(output).not.toContain(' …\n');
 });

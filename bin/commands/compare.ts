@@ -54,7 +54,10 @@ export function compareCommand(): Command {
       'departures that you mean, which then do not set the exit code: ids of rules, or dishonest-coordinator',
     )
     .addOption(setOption())
-    .option('--on <file>', 'for drafts of the gate or of sagas: your task or workflow, instead of one of each kind')
+    .option(
+      '--on <file>',
+      'for drafts of the delegation gate or of sagas: your task or workflow, instead of one of each kind',
+    )
     .option(
       '--max-states <n>',
       'states to search for each kind of fault; an unfinished search is reported',

@@ -20,7 +20,7 @@ const [TEST, DRAFT, GATE, FAILURE] = TASKS;
 
 /** The first sentence of the help, of the README and of the package's description. */
 export const PURPOSE =
-  'Finds the crashes and races that make a transaction across services take effect twice or only in part, for those who build such services or their protocols.';
+  'A deterministic simulator and a conformance suite for Composite Execution Finality, an Internet-Draft for two-phase commit over a write-once decision log.';
 
 /** The table at the top of the help. test/readme.test.ts checks that the table in docs/README.md has these commands and no others. */
 export const WHICH_COMMAND: readonly (readonly [has: string, ...commands: string[]])[] = [

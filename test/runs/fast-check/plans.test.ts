@@ -96,7 +96,7 @@ test('the README shows the counterexample that its property gets', () => {
     .split('\n## ')
     .find((each) => each.startsWith('A claim as a property'));
   const [, seed, shown = ''] = /seed: (\d+).*```text\n(.*?)\n```/s.exec(String(section)) ?? [];
-  const { plans, run } = compositeModel(INVOICE, { draft: 'reference+M-17' });
+  const { plans, run } = compositeModel(INVOICE, { draft: 'reference+release-on-timeout' });
   const result = fc.check(
     fc.property(plans, (plan) => run(plan).assertHolds('T1')),
     { seed: Number(seed) },
