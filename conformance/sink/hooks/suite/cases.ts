@@ -155,7 +155,7 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     },
   ),
   ...STATEMENT_CASES,
-  define('last-funds', 'Two orders compete for funds that cover only one.', ['ledger', 'holds'], competeForLastFunds),
+  define('last-funds', 'Two orders compete for funds that cover only one.', ['ledger'], competeForLastFunds),
   ...perHook('meets-silence', 'gets no reply, and its request arrives late.', meetSilence),
   define('hold-lasts', 'A hold is posted some seconds after it was made.', ['holds'], async (trial) => {
     const order = await held(trial);

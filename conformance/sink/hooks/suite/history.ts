@@ -14,8 +14,8 @@ export interface Order {
   phase: 'new' | 'held' | 'posting' | 'posted' | 'releasing' | 'released';
   /** The provider refuses whatever is new for it. */
   isDeclined?: true;
-  /** It competes with another order for the last funds, so its reserve may be refused. */
-  mayLackFunds?: true;
+  /** Another order competes for its funds, so the hook that takes them may refuse it. */
+  mayLackFundsAt?: HookName;
   /** Before which statement a call for it or for its rival was stopped, and what happened there, as a sentence. */
   stop?: string;
   /** What came between its reserve and its post. */

@@ -200,7 +200,8 @@ function untruthOfDefiniteResponse(called: Called, before: Count, after: Count, 
     if (made !== 0) return undefined;
     return hadFault ? 'hooks/unclear-as-done' : 'hooks/done-without-effect';
   }
-  const mayBeRefused = order.isDeclined ?? (hook === 'reserve' && order.phase === 'new' && order.mayLackFunds);
+  const hasNoFundsYet = order.phase === (hook === 'reserve' ? 'new' : 'posting');
+  const mayBeRefused = order.isDeclined ?? (hook === order.mayLackFundsAt && hasNoFundsYet);
   if (mayBeRefused === true && (made ?? 0) === 0) return undefined;
   return hadFault ? 'hooks/unclear-as-refusal' : 'hooks/refused-without-reason';
 }

@@ -84,3 +84,13 @@ export const wallet =
       },
     };
   };
+
+/** Hooks that take the funds and pay in one call. */
+export const postOnly =
+  (create: CreateHooks): CreateHooks =>
+  async (setting) => {
+    const { reserve, release: _, ...hooks } = Object(await create(setting));
+    const post = async (fields: HookFields) =>
+      (await reserve({ ...fields, seconds: 60 })) === 'done' ? hooks.post(fields) : 'refused';
+    return { ...hooks, post };
+  };

@@ -7,7 +7,7 @@ type Emit = (event: string, ...values: unknown[]) => boolean;
 
 /** The hooks that have had a fault, each as the function that kills them. */
 const expecting = new Set<(error: unknown) => void>();
-let restoreEmit: (() => void) | undefined;
+let restorers: readonly (() => void)[] = [];
 
 /** It has a code, or was made in a package. A failed assertion may be that of a test which runs beside the suite. */
 function isOfDriver(error: unknown): boolean {
@@ -35,11 +35,29 @@ function interceptRejections(): () => void {
   };
 }
 
+/** The frames of a package that emits an event. A signal is emitted by the process. */
+const EVENT_OF_PACKAGE = /at (?!process\.)\S+\.emit \(node:.*\n\s+at .*node_modules/;
+
+/** It is common to end the process in the listener for the errors of a pool, so that it is started anew. */
+function interceptExits(): () => void {
+  const { exit } = process;
+  const intercepting = (...values: Parameters<typeof exit>): void => {
+    const [code] = values;
+    const error = new Error(`a listener has called process.exit(${code})`);
+    if (!code || !EVENT_OF_PACKAGE.test(String(error.stack))) exit.apply(process, values);
+    else for (const kill of expecting) kill(error);
+  };
+  Object.assign(process, { exit: intercepting });
+  return () => {
+    if (process.exit === intercepting) Object.assign(process, { exit });
+  };
+}
+
 /** Until the returned function is called, such errors go to `kill`. */
 export function expectDriverErrors(kill: (error: unknown) => void): () => void {
-  if (expecting.size === 0) restoreEmit = interceptRejections();
+  if (expecting.size === 0) restorers = [interceptRejections(), interceptExits()];
   expecting.add(kill);
   return () => {
-    if (expecting.delete(kill) && expecting.size === 0) restoreEmit?.();
+    if (expecting.delete(kill) && expecting.size === 0) for (const restore of restorers) restore();
   };
 }

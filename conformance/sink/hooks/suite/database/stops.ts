@@ -58,7 +58,7 @@ export const STOP_FAULTS: Readonly<Record<string, StopFault>> = {
     text: 'another order competes for the last funds meanwhile',
     at: ['reserve'],
     applies: ({ driver }) => driver.accounts !== undefined,
-    rival: async (trial, _, order) => ['reserve', competitorOf(trial.driver, order)],
+    rival: async (trial, hook, order) => [hook, competitorOf(trial.driver, order)],
   },
   'statement-error': { text: 'the database responds with an error', at: ALL, fate: 'fail' },
   'connection-cut': { text: 'its connection is cut', at: ALL, fate: 'cut' },

@@ -2,10 +2,13 @@
 import type { HooksDriver } from '../driver.ts';
 import type { Order } from '../history.ts';
 
+/** The hook that takes the funds of an order. */
+export const takingHook = ({ rig }: HooksDriver): 'reserve' | 'post' => (rig.canReserve ? 'reserve' : 'post');
+
 /** The funds cover either order with room for a fee, but not both. So either may be refused. */
 export function competitorOf(driver: HooksDriver, order: Order): Order {
   const charge = driver.accounts?.of(order);
   const rival = driver.order({}, charge && { ...charge, amount: charge.account.funds - Math.ceil(charge.amount / 2) });
-  for (const each of [order, rival]) each.mayLackFunds = true;
+  for (const each of [order, rival]) each.mayLackFundsAt = takingHook(driver);
   return rival;
 }

@@ -29,6 +29,7 @@ export function positionAfter(before: Position, { hook, outcome }: Pick<Answered
       if (outcome === 'unknown') return { ...before, doubt: hook };
       return outcome === 'done' ? { ...certain, state: 'held' } : certain;
     case 'post':
+      if (outcome === 'refused' && state === 'none' && (doubt ?? hook) === hook) return certain;
       return outcome === 'done' ? { ...certain, state: 'paid' } : { ...before, doubt: hook };
     case 'release':
       return outcome === 'done' || outcome === 'absent'

@@ -8,7 +8,7 @@ import { answered, ended } from '../steps.ts';
 import type { HooksTrial } from '../trial.ts';
 import { usualCall } from '../usual-call.ts';
 import { newAccount, OPENING_FUNDS } from './accounts.ts';
-import { competitorOf } from './competitor.ts';
+import { competitorOf, takingHook } from './competitor.ts';
 
 /** For hooks with a limit on each payment. The orders are then as large as those of the other cases. */
 const SMALL_FUNDS = 2_700;
@@ -20,40 +20,43 @@ const largeOrder = ({ driver }: HooksTrial, funds: number): Order =>
   driver.order(undefined, { account: newAccount(funds), amount: Math.ceil((2 * funds) / 3) });
 
 async function fundsThatCanBeUsedUp(trial: HooksTrial): Promise<number> {
+  const hook = takingHook(trial.driver);
   for (const funds of [OPENING_FUNDS, SMALL_FUNDS]) {
     const order = largeOrder(trial, funds);
-    const outcome = await answered(trial, 'reserve', order);
-    await ended(trial, order, 'release');
+    const outcome = await answered(trial, hook, order);
+    if (trial.canReserve) await ended(trial, order, 'release');
     if (outcome === 'done') return funds;
   }
-  throw new NotReached('reserve does not accept two thirds of the funds of a new account, so no orders can compete');
+  throw new NotReached(`${hook} does not accept two thirds of the funds of a new account, so no orders can compete`);
 }
 
 export async function competeForLastFunds(trial: HooksTrial): Promise<void> {
   const { driver } = trial;
+  const hook = takingHook(driver);
+  const lastHook = trial.canReserve ? 'release' : 'post';
   const funds = await fundsThatCanBeUsedUp(trial);
-  type Reserve = readonly ['reserve', Order];
+  type Call = readonly [typeof hook, Order];
   /** A refusal must leave nothing that a repeat takes for a reservation, or that a release gives back. */
-  const compete = async (meet: (first: Reserve, second: Reserve) => Promise<unknown>): Promise<void> => {
+  const compete = async (meet: (first: Call, second: Call) => Promise<unknown>): Promise<void> => {
     const first = largeOrder(trial, funds);
     const second = competitorOf(driver, first);
-    await meet(['reserve', first], ['reserve', second]);
-    for (const order of [first, second]) await trial.call('reserve', order);
-    for (const order of [second, first]) await ended(trial, order, 'release');
+    await meet([hook, first], [hook, second]);
+    for (const order of [first, second]) if (trial.canReserve) await trial.call(hook, order);
+    for (const order of [second, first]) await ended(trial, order, lastHook);
   };
   await compete((first, second) => trial.call(...first).then(() => trial.call(...second)));
   const { database } = driver.rig;
   if (database !== undefined) {
-    for (const point of await stopPointsOf(trial, database, 'reserve')) {
+    for (const point of await stopPointsOf(trial, database, hook)) {
       const order = largeOrder(trial, funds);
-      await callWithStop(trial, database, ['reserve', order], point, 'rival-last-funds');
-      await ended(trial, order, 'release');
+      await callWithStop(trial, database, [hook, order], point, 'rival-last-funds');
+      await ended(trial, order, lastHook);
     }
   } else if (!trial.callsProvider) {
     const breakpoints = await Breakpoints.open(trial);
-    const { changes } = await usualCall(trial, 'reserve', breakpoints);
-    const asking = (call: Reserve) => () => driver.ask(...call);
-    for (const point of breakpoints.pointsAmong(changes, 'reserve', MOST_STOPPED_CALLS))
+    const { changes } = await usualCall(trial, hook, breakpoints);
+    const asking = (call: Call) => () => driver.ask(...call);
+    for (const point of breakpoints.pointsAmong(changes, hook, MOST_STOPPED_CALLS))
       await compete((first, second) =>
         trial.together([first, second], () => breakpoints.overlapAt(point, asking(first), asking(second))),
       );

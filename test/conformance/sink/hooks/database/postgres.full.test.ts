@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test,
 import { type CreateHooks, runConformance } from '../../../../../index.ts';
 import { PASSWORD, Postgres, serverFolder } from '../../../../runs/queue/postgres.ts';
 import { sampleOf, searchRows, sizeOf } from '../../../../search.ts';
+import { postOnly } from '../file-wallet.ts';
 import { expectCaught, POSTGRES_BUGS } from '../ledger-bugs.ts';
 import { blamedIn, PROGRAMS, testFile, testModule } from '../run.ts';
 
@@ -74,6 +75,34 @@ test('a rejection that nobody handles after a fault counts as a kill', async () 
   expect(result.unseen).toContainEqual(expect.stringContaining('a lock within one process passes'));
   expect(ok, text).toBe(true);
   expect(careless.mock.calls.length).toBeGreaterThan(1);
+});
+
+test("an exit in the listener for a pool's errors counts as a kill", async () => {
+  await newTables('right-locks');
+  const exit = vi.spyOn(process, 'exit');
+  onTestFinished(() => exit.mockRestore());
+  const listener = vi.fn(() => process.exit(1));
+  const { ok, text } = await suite({ cases: ['hooks-lookup-statements'] }, (setting) => {
+    const hooks = createHooks(setting);
+    const pool = new pg.Pool({ connectionString: setting.databaseUrl }).on('error', listener);
+    const lookup = async (fields: object) => {
+      const client = await pool.connect();
+      await client.query('select from holds limit 1').finally(() => client.release());
+      return hooks.lookup(fields);
+    };
+    return { ...hooks, lookup, close: () => Promise.all([pool.end(), hooks.close()]) };
+  });
+  expect([ok, exit.mock.calls, process.exit], text).toEqual([true, [], exit]);
+  expect(listener).toHaveBeenCalled();
+});
+
+test.each([
+  ['right-locks', []],
+  ['overdraft', ['post hooks/wrong-balance']],
+])('post-only hooks with %s are stopped while they compete for the last funds', async (name, blamed) => {
+  await newTables(name);
+  const { exitCode, result, text } = await suite({ cases: ['hooks-last-funds'] }, postOnly(createHooks));
+  expect([exitCode, blamedIn(result)], text).toEqual([blamed.length, blamed]);
 });
 
 test('hooks that refuse to work while two clocks disagree are not blamed', async () => {

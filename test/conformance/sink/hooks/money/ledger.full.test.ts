@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { runSchedule } from 'composite-finality/fast-check';
 import { expect, test } from 'vitest';
 import { type CreateHooks, type Ledger, runConformance } from '../../../../../index.ts';
-import { booksIn, ledger, wallet } from '../file-wallet.ts';
+import { booksIn, ledger, postOnly, wallet } from '../file-wallet.ts';
 import { expectCaught, WALLET_BUGS } from '../ledger-bugs.ts';
 import { blamedIn, inFolder, PROGRAMS, testModule } from '../run.ts';
 
@@ -69,6 +69,17 @@ test.concurrent.each([
   ['', 'time', 0, 'timers that the hooks start outside createHooks'],
 ])('without a ledger, the wallet "%s" in the case %s exits with %i', async (trait, id, exitCode, part) => {
   expect(await tested(wallet(trait), id)).toMatchObject(saying(exitCode, part));
+});
+
+test.concurrent.each([
+  ['', []],
+  ['limit', []],
+  ['overdraws', ['post hooks/wrong-balance']],
+])('the posts of the post-only wallet "%s" compete for the last funds', async (trait, blamed) => {
+  expect(await tested(postOnly(wallet(trait)), 'last-funds', { ledger })).toMatchObject({
+    exitCode: blamed.length,
+    blamed,
+  });
 });
 
 test('no time is skipped for books that others may use', async () => {
