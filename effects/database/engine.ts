@@ -32,6 +32,8 @@ export interface Statement {
   fail(): Promise<unknown> | undefined;
   /** In its place, fails the transaction as a conflict with another one does. `isCommit`: that also ends it. */
   readonly conflict?: ((isCommit: boolean) => Promise<unknown>) | undefined;
+  /** In its place, responds that its wait for a lock has timed out. Only where the transaction goes on after an error. */
+  readonly lockTimeout?: () => Promise<unknown>;
   /** It only marks a step of an XA branch. A conflict shows at the statements inside the branch, so the search tries none here. */
   readonly isXaVerb?: boolean;
   /** Only where a statement can commit the transaction that it is in, as a procedure of MySQL can. Asked after its response. */

@@ -252,6 +252,7 @@ export function passMysql({ near, far, enter, user, guard, deal, loggedInAs }: P
         send: (isHeard) => send(message, isHeard, text),
         fail,
         conflict: isInBranch ? lockTimeout : deadlock,
+        lockTimeout,
         isXaVerb: xaVerb !== undefined,
         hasEndedTransaction: isInBranch ? undefined : () => (status & IN_TRANSACTION) === 0,
       });

@@ -63,7 +63,7 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
   ['hooks/posted-after-release', 'leaves its hold, or post accepts a hold that has ended', 'without the books, the test sees a hold only by posting it, so either hook may be the one',
     'look for the hold in your books: if it is there, let release end it; if it has ended, let post answer refused for it'],
   ['hooks/wrong-balance', 'leaves a wrong balance', 'the balance does not move exactly when, and by as much as, the record of the key changes',
-    'let {hook} change the record of `key` and the balance in one transaction that locks both, and move only what that record held or now holds'],
+    'let {hook} change the record of `key` and the balance in one transaction that locks both, move only what that record held or now holds, and count reserved funds as spent. After an error, roll back and answer unknown'],
   ['hooks/refusal-not-told', 'does not end after the provider has declined', 'a refusal for good is answered as unknown or not now',
     'answer refused from reserve and post, and done from release, once the provider has declined; change {hook}'],
   ['hooks/never-clear', 'never gives a clear answer', 'its request is wrong, a reply such as "done already" is not understood, or its response is none that docs/hooks.md lists',

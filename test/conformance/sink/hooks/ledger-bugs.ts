@@ -44,6 +44,8 @@ export const POSTGRES_BUGS: Readonly<Record<string, Bug>> = {
 /** Of `programs/mysql-wallet.mjs`. */
 export const MYSQL_BUGS: Readonly<Record<string, Bug>> = {
   'lost-update': ['reserve', 'wrong-balance', 'reserve-statements', 'UPDATE accounts'],
+  'no-rollback': ['reserve', 'wrong-balance', 'reserve-statements', 'UPDATE holds'],
+  'long-job': ['post', 'wrong-balance', 'time'],
   'error-as-absent': ['lookUp', 'failure-as-absent', 'lookup-statements', 'SELECT'],
   'refund-in-two-steps': ['reverse', 'wrong-balance', 'reverse-statements', 'UPDATE accounts'],
   sweeper: ['reserve', 'hold-ends-early', 'time'],

@@ -90,6 +90,17 @@ export class HooksDatabase implements Watch {
     return this.untilRest(2 * LOOK_MS);
   }
 
+  /** A job may send the same statements for each row that earlier cases have left. Returns whether it has ended by the deadline. */
+  async untilJobEnds(deadline: number): Promise<boolean> {
+    const { statements } = this.relayed;
+    do {
+      const { traffic } = statements;
+      await this.untilWorkEnds();
+      if (traffic === statements.traffic && statements.unanswered.length === 0) return true;
+    } while (preciseTime() < deadline);
+    return false;
+  }
+
   /** Resolves when each open statement waits for a lock, when nothing has happened for `quietMs`, or when `isOver` says so. */
   async untilRest(quietMs: number, isOver = (): boolean => false): Promise<void> {
     const { statements, engine } = this.relayed;

@@ -14,7 +14,7 @@ export interface SeenStatement extends Change {
 }
 
 /** What becomes of a statement. */
-export type Fate = 'pass' | 'cut' | 'lose reply' | 'fail';
+export type Fate = 'pass' | 'cut' | 'lose reply' | 'fail' | 'fail alone';
 
 export interface StoppedStatement {
   readonly label: string;
@@ -126,6 +126,7 @@ export class StatementWatch {
     connection.state = 'at the server';
     connection.isInTransaction = BEGINS.test(shape) || statement.isInTransaction;
     if (fate === 'fail') await failWithError(statement, shape);
+    if (fate === 'fail alone') await failAlone(statement, shape);
     if (fate === 'pass' || fate === 'lose reply') await statement.send(fate === 'pass');
     if (fate === 'cut' || fate === 'lose reply') connection.hangUp();
     connection.isInTransaction &&= !ENDS.test(shape);
@@ -148,4 +149,10 @@ async function failWithError({ conflict, fail, isInTransaction }: Statement, sha
   const writesTable = kind === 'write' && tablesOf(shape, kind).names.length > 0;
   const canConflict = writesTable || kind === 'commit' || (kind === 'read' && isInTransaction);
   await (canConflict && conflict !== undefined ? conflict(kind === 'commit') : fail());
+}
+
+/** A commit waits for no row, so it gets the usual error. */
+function failAlone(statement: Statement, shape: string): Promise<void> {
+  const conflict = kindOf(shape) === 'commit' ? statement.conflict : statement.lockTimeout;
+  return failWithError({ ...statement, conflict }, shape);
 }

@@ -61,6 +61,13 @@ export const STOP_FAULTS: Readonly<Record<string, StopFault>> = {
     rival: async (trial, hook, order) => [hook, competitorOf(trial.driver, order)],
   },
   'statement-error': { text: 'the database responds with an error', at: ALL, fate: 'fail' },
+  'lock-timeout': {
+    text: 'the database responds with an error, such as a lock timeout that leaves the transaction open',
+    at: WRITES,
+    /** In PostgreSQL, every error fails the whole transaction. */
+    applies: ({ driver }) => driver.rig.database?.relayed.engine.scheme === 'mysql',
+    fate: 'fail alone',
+  },
   'connection-cut': { text: 'its connection is cut', at: ALL, fate: 'cut' },
   'statement-reply-lost': { text: 'the statement runs, but its reply is lost', at: ALL, fate: 'lose reply' },
 };

@@ -23,11 +23,15 @@ const BUDGET = 400;
 const COST = { idle: 1, ofProcess: 5, working: 50 } as const;
 /** A job that takes longer without a statement may be waiting for another timer. */
 const JOB_MS = 200;
+/** For all jobs of one skip. It is less than what is left of a reservation after that. */
+const JOBS_OF_SKIP_MS = 20_000;
 const REST_MS = 3_000;
 
 const OUTSIDE_FUNCTION =
   'timers that the hooks start outside createHooks and their calls, as at import, other threads or processes, and SQLite: their clocks were not moved. hooks:module:FILE moves all clocks of a module';
 const OUTSIDE_PROCESS = 'jobs and servers that the hooks do not start themselves: their clocks were not moved';
+const UNFINISHED =
+  'what a job does in the end, since it was still sending statements when the test went on. Begin with empty tables';
 const OF_SERVER = "expiry by the database's own clock, such as now(), which was not moved";
 const ONLY_IF_STARTED = 'it moves only in a server that the test starts, as with `database: { kind, setup }`';
 
@@ -44,6 +48,8 @@ export class HooksClock {
   private readonly database: HooksDatabase | undefined;
   private readonly isOfFunction: boolean;
   private skippedMs = 0;
+  private jobsDeadline = 0;
+  private isJobUnfinished = false;
 
   constructor(isOfFunction: boolean, dataDir: string, database: HooksDatabase | undefined) {
     this.isOfFunction = isOfFunction;
@@ -78,6 +84,7 @@ export class HooksClock {
     const { whyNotOfHooks, whyNotOfServer } = this;
     const outside = this.isOfFunction ? OUTSIDE_FUNCTION : OUTSIDE_PROCESS;
     return [
+      ...(this.isJobUnfinished ? [UNFINISHED] : []),
       whyNotOfHooks === undefined ? outside : `the clock and the timers of the hooks, since ${whyNotOfHooks}`,
       ...(this.database !== undefined && whyNotOfServer !== undefined ? [`${OF_SERVER}: ${whyNotOfServer}`] : []),
     ];
@@ -95,7 +102,8 @@ export class HooksClock {
 
   /** `end` counts as `now` does. */
   async skipTo(end: number): Promise<void> {
-    await this.database?.untilWorkEnds();
+    this.jobsDeadline = preciseTime() + JOBS_OF_SKIP_MS;
+    await this.untilJobsEnd();
     await this.rest();
     const began = this.now;
     for (const share of STRETCH_ENDS) {
@@ -105,6 +113,11 @@ export class HooksClock {
       await this.step(stretchEnd - this.now);
       await this.rest();
     }
+    await this.untilJobsEnd();
+  }
+
+  async untilJobsEnd(): Promise<void> {
+    this.isJobUnfinished = (await this.database?.untilJobEnds(this.jobsDeadline)) === false;
   }
 
   /** The timers of a process die with it. Those of a function would fire on books that its `close` has closed. */
@@ -169,7 +182,7 @@ export class HooksClock {
     const before = statements?.traffic;
     await wait();
     if (statements === undefined || (statements.traffic === before && !statements.isPreparing)) return false;
-    await this.database?.untilWorkEnds();
+    await this.untilJobsEnd();
     return true;
   }
 }

@@ -79,7 +79,7 @@ async function restarted({ driver, options }: HooksTrial): Promise<boolean> {
   if (driver.accounts === undefined || options.target.cannotCrash !== null) return false;
   await driver.kill();
   await driver.prepare();
-  await driver.rig.database?.untilWorkEnds();
+  await driver.rig.clock?.untilJobsEnd();
   return true;
 }
 
@@ -133,6 +133,7 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   /** It may have expired by now, and its money must come back exactly once either way. */
   if (abandoned !== undefined) await answered(trial, 'release', abandoned);
   await trial.money.afterCalls();
+  await trial.money.compareAll(undefined, 'A day later');
   for (const each of orders) {
     await anotherOrderComesAndGoes(trial, each);
     await expectKnown(trial, each, 'hooks/forgets-key');

@@ -25,7 +25,8 @@ export function createHooks({ databaseUrl }) {
       connection.release();
       return answer;
     } catch (error) {
-      connection.destroy();
+      if (is('no-rollback')) connection.release();
+      else connection.destroy();
       throw error;
     }
   };
@@ -40,6 +41,12 @@ export function createHooks({ databaseUrl }) {
     const expired = await alone("SELECT id FROM holds WHERE state = 'held' AND ends < ?", Date.now() / 1000);
     for (const { id } of expired) await release({ key: id });
   }, 60_000);
+  // It stands for a job that has the rows of many earlier cases before it.
+  async function refundPayments() {
+    for (let row = 0; row < 3_000; row++) await alone('SELECT id FROM holds WHERE id = ?', String(row));
+    await alone("UPDATE accounts a JOIN holds ON account = a.id SET free = free + amount WHERE state = 'posted'");
+  }
+  if (is('long-job')) setTimeout(() => refundPayments().catch(() => {}), 86_400_000).unref();
   const lookup = async ({ key }) =>
     (await alone("SELECT id FROM holds WHERE id = ? AND state = 'posted'", key)).length > 0 ? 'done' : 'absent';
   return {
