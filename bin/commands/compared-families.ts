@@ -16,6 +16,7 @@ import { refuseIdle } from '../../runs/library/given.ts';
 import type { NamedSetting } from '../../sims/authors/compared-scenes.ts';
 import type { FamilyComparison } from '../../sims/authors/comparison.ts';
 import {
+  closureAfterFaults,
   EVERY_KIND_OF_STEP,
   sagaSettingsWithin,
   settingsOfTask,
@@ -53,19 +54,35 @@ export function comparedFamilies(
     return {
       drafts,
       theorems: Object.values(TASK_THEOREMS),
-      bounds: `for ${on === undefined ? 'one task of each kind' : 'this task'}, with any number of crashes and retries`,
+      bounds: () =>
+        `for ${on === undefined ? 'one task of each kind' : 'this task'}, with any number of crashes and retries`,
       settings: tasks.flatMap(settingsOfTask),
       provables: [provableGate(drafts[0], tasks), provableGate(drafts[1], tasks)],
     };
   }
-  const within = (usual: readonly NamedSetting[]) =>
-    allow === undefined ? usual : sagaSettingsWithin(usual, sagaBoundsOf(allow));
-  const theorems = Object.values(SAGA_THEOREMS);
   if (on === undefined) {
-    const bounds = `in sagas of one or two steps, with ${allow === undefined ? 'no fault more than once' : 'the allowed faults'}`;
-    return { drafts: draftsFor([EVERY_KIND_OF_STEP]), theorems, settings: within(usualSagaSettings()), bounds };
+    const words = { sagas: 'sagas of one or two steps', usualFaults: 'no fault more than once' };
+    return { drafts: draftsFor([EVERY_KIND_OF_STEP]), ...sagaSearches(usualSagaSettings(), allow, words) };
   }
   const plan = sagaFrom(on, { name: b }, {});
-  const bounds = `in this workflow, with ${allow === undefined ? 'one fault at a time' : 'the allowed faults'}`;
-  return { drafts: draftsFor([plan]), theorems, settings: within(settingsOfWorkflow(plan)), bounds };
+  const words = { sagas: 'this workflow', usualFaults: 'one fault at a time' };
+  return { drafts: draftsFor([plan]), ...sagaSearches(settingsOfWorkflow(plan), allow, words) };
+}
+
+function sagaSearches(
+  usual: readonly NamedSetting[],
+  allow: string | undefined,
+  { sagas, usualFaults }: Readonly<Record<'sagas' | 'usualFaults', string>>,
+): Omit<FamilyComparison, 'drafts'> {
+  const allowed = allow === undefined ? undefined : sagaBoundsOf(allow);
+  const settings = allowed === undefined ? usual : sagaSettingsWithin(usual, allowed);
+  const closure = closureAfterFaults(settings, allowed);
+  const ofSafety = `with ${allowed === undefined ? usualFaults : 'the allowed faults'}`;
+  const ofClosure = `without faults${closure.settings.length === 0 ? '' : `; one step also with ${closure.faults}`}`;
+  return {
+    theorems: Object.values(SAGA_THEOREMS),
+    settings,
+    settingsOfClaims: closure.settings,
+    bounds: (id) => `in ${sagas}, ${id === SAGA_THEOREMS.closure.property ? ofClosure : ofSafety}`,
+  };
 }

@@ -15,7 +15,7 @@ import type { Theorem } from '../../properties/theorems.ts';
 import type { Provable } from '../prover/proving.ts';
 import { CompositeSystem, sent } from '../systems/composite/system.ts';
 import type { JobRunner } from '../workers/jobs.ts';
-import { answerClaims } from './claims/answers.ts';
+import { answerClaims, type ClaimPlan } from './claims/answers.ts';
 import { compositeClaims, provableIn } from './claims/composite.ts';
 import { lostProofsOf, withClaims } from './claims/result.ts';
 import { specialisedSearch } from './claims/search.ts';
@@ -115,21 +115,22 @@ export interface FamilyComparison {
   readonly drafts: Pair<FamilyDraft>;
   readonly theorems: readonly Theorem[];
   readonly settings: readonly NamedSetting[];
-  /** What the settings cover, in words. */
-  readonly bounds: string;
+  /** Further settings, in which only the claims are checked. */
+  readonly settingsOfClaims?: readonly NamedSetting[];
+  readonly bounds: ClaimPlan['bounds'];
   readonly provables?: Pair<Provable>;
 }
 
 export function familyStages(
   runner: JobRunner,
-  { drafts, theorems, settings, bounds, provables }: FamilyComparison,
+  { drafts, theorems, settings, settingsOfClaims = [], bounds, provables }: FamilyComparison,
   options: ComparisonOptions,
 ): Stages {
   const properties = [...new Set(settings.flatMap(judgedIn))];
   const judgement = judgementFor(REFERENCE_SWITCHES);
   const side = (draft: FamilyDraft): Compared => ({ draft, properties, judgement, isRequired: () => true });
   const sides = [side(drafts[0]), side(drafts[1])] as const;
-  const searches = settings.map((setting) => specialisedSearch(sides, setting, options.mostStates));
+  const searches = [...settings, ...settingsOfClaims].map((setting) => specialisedSearch(sides, setting, options));
   const proof = provables && { provable: provables[1], covers: bounds };
   const doubt = (): string | undefined => drafts[1].written?.unchecked?.[0];
   return {

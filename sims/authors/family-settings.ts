@@ -101,3 +101,21 @@ export function sagaSettingsWithin(usual: readonly NamedSetting[], bounds: SagaB
     closureOf(plan),
   ]);
 }
+
+/**
+ * Whether the sagas of one step in these settings still end after a restart and a cancel, as far as those are allowed. Longer sagas
+ * have too many states for that. `faults` names them for a report.
+ */
+export function closureAfterFaults(
+  settings: readonly NamedSetting[],
+  allowed: SagaBounds = EVERY_MISHAP,
+): { readonly settings: readonly NamedSetting[]; readonly faults: string } {
+  const [restarts, cancellations] = [Math.min(allowed.restarts, 1), Math.min(allowed.cancellations, 1)];
+  const faults = [...(cancellations > 0 ? ['a cancel'] : []), ...(restarts > 0 ? ['a restart'] : [])].join(' and ');
+  const bounds = { ...NO_MISHAPS, restarts, cancellations };
+  const withFaults = (setting: NamedSetting): readonly NamedSetting[] =>
+    setting.judgedBy === 'closure' && 'plan' in setting && setting.plan.steps.length === 1
+      ? [{ ...setting, name: `${setting.name} after ${faults}`, bounds }]
+      : [];
+  return { settings: faults === '' ? [] : settings.flatMap(withFaults), faults };
+}

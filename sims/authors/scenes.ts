@@ -17,8 +17,8 @@ import { closing, FAIR, openEnds } from '../model-checker/closure.ts';
 import { type Way, wayOf } from '../model-checker/counterexample.ts';
 import { BOUNDLESS } from '../model-checker/explored.ts';
 import { Rows } from '../model-checker/rows.ts';
-import { explore } from '../model-checker/search.ts';
-import { finished } from '../model-checker/slices.ts';
+import { exploring } from '../model-checker/search.ts';
+import { finished, type Slices } from '../model-checker/slices.ts';
 import { fairnessOf } from '../systems/composite/fairness.ts';
 import type { CompositeBounds } from '../systems/composite/model-checked/bounds.ts';
 import { BY_STEP } from '../systems/composite/model-checked/observer.ts';
@@ -75,7 +75,14 @@ export function searchableIn(draft: Draft | FamilyDraft, setting: SceneSetting):
   return saga.searchableSaga(draft as SagaDraft, setting.plan, setting.bounds);
 }
 
-export function exploreScene(draft: Draft | FamilyDraft, setting: SceneSetting, options: SceneOptions): Scene {
+export const exploreScene = (draft: Draft | FamilyDraft, setting: SceneSetting, options: SceneOptions): Scene =>
+  finished(exploringScene(draft, setting, options));
+
+export function* exploringScene(
+  draft: Draft | FamilyDraft,
+  setting: SceneSetting,
+  options: SceneOptions,
+): Slices<Scene> {
   const { mostStates, only, until = [], changes = [] } = options;
   const searchable = searchableIn(draft, setting);
   const properties = judgedIn(setting).filter(({ id }) => only?.includes(id) ?? true);
@@ -83,7 +90,7 @@ export function exploreScene(draft: Draft | FamilyDraft, setting: SceneSetting, 
     const [end] = properties as [Property];
     const asked = { ...FAIR, A7: setting.judgedBy === 'closure' };
     const fairness = 'act' in setting ? fairnessOf(draft as Draft, asked) : asked;
-    const closure = finished(closing([searchable], end, mostStates, fairness));
+    const closure = yield* closing([searchable], end, mostStates, fairness);
     const { verdict, states, tables } = closure;
     return {
       states,
@@ -97,7 +104,7 @@ export function exploreScene(draft: Draft | FamilyDraft, setting: SceneSetting, 
   /** Only the children of a composite can be alike. */
   const symmetry = 'act' in setting;
   const wanted = until.length === 0 ? {} : { until };
-  const explored = explore(rows, { ...BOUNDLESS, order: 'registry steps', symmetry, mostStates, ...wanted });
+  const explored = yield* exploring(rows, { ...BOUNDLESS, order: 'registry steps', symmetry, mostStates, ...wanted });
   return {
     states: explored.states,
     upTo: explored.ended === 'complete' ? null : explored.depth - 1,

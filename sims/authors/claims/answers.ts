@@ -16,9 +16,9 @@ export interface ClaimPlan {
   readonly theorems: readonly Theorem[];
   /** A claim passes only if all of these end without a violation of it. */
   readonly searches: readonly ClaimSearch[];
-  /** What they cover, in words. */
-  readonly bounds: string;
-  readonly proof?: { readonly provable: Provable; readonly covers: string } | undefined;
+  /** What they cover of a claim, in words. Closure is searched within narrower bounds than the others. */
+  readonly bounds: (property: PropertyId) => string;
+  readonly proof?: { readonly provable: Provable; readonly covers: (property: PropertyId) => string } | undefined;
   /** They only look for a counterexample to a claim without a proof, so they need not end. */
   readonly largerSearches?: readonly ClaimSearch[];
   /** Why the changed draft need not keep a claim. */
@@ -63,8 +63,14 @@ class Answering {
     for (const search of largerSearches) await this.search(search);
     for (const theorem of this.open()) {
       if (this.options.stop()) this.answer(theorem, { verdict: 'undecided', detail: 'the comparison was interrupted' });
-      else if (this.exercised.has(theorem.property)) this.answer(theorem, { verdict: 'passed', detail: bounds });
-      else this.answer(theorem, { verdict: 'undecided', detail: `it never comes up ${bounds}`, required: false });
+      else if (this.exercised.has(theorem.property))
+        this.answer(theorem, { verdict: 'passed', detail: bounds(theorem.property) });
+      else
+        this.answer(theorem, {
+          verdict: 'undecided',
+          detail: `it never comes up ${bounds(theorem.property)}`,
+          required: false,
+        });
     }
     return this.answers;
   }
@@ -125,7 +131,8 @@ class Answering {
     );
     for (const theorem of open) {
       const { verdict, exercised } = proofs.find(({ property }) => property === theorem.property) ?? {};
-      if (verdict === 'proved' && exercised === true) this.answer(theorem, { verdict, detail: proof.covers });
+      if (verdict === 'proved' && exercised === true)
+        this.answer(theorem, { verdict, detail: proof.covers(theorem.property) });
     }
   }
 

@@ -54,7 +54,17 @@ export async function compositeClaims(
     if (answer.claim !== UNDER_HONESTY.atomicity.name || answer.verdict !== 'broken') return;
     /** A dishonest coordinator may act like an honest one. The violation counts once. */
     const { name: claim, property, coordinator } = atomicityDespiteLies;
-    implied = { claim, property, coordinator, required: false, verdict: 'broken', detail: 'by the same run' };
+    const { inBaseline, excuse } = answer;
+    const excuses = { ...(inBaseline && { inBaseline }), ...(excuse && { excuse }) };
+    implied = {
+      claim,
+      property,
+      coordinator,
+      required: false,
+      verdict: 'broken',
+      detail: 'by the same run',
+      ...excuses,
+    };
     onAnswer(implied);
   };
   await answerClaims(honestPlan(drafts, runs, options), { ...options, onAnswer });
@@ -70,9 +80,9 @@ export const provableIn = (draft: Draft, { allowed }: ComparisonOptions): Provab
 function proofFor(draft: Draft, options: ComparisonOptions): ClaimPlan['proof'] {
   const covers = `for any number of children, under ${faultWords(options)}`;
   if (draft.rules.coordinator === 'rogue')
-    return { provable: provableIn(draft, options), covers: `${covers}, with an atomic log` };
+    return { provable: provableIn(draft, options), covers: () => `${covers}, with an atomic log` };
   const faults = withBothAccesses(eachUpTo(faultsOf(draft, options.allowed), 1), draft);
-  return { provable: provableComposite(draft, plainAct(1), faults), covers };
+  return { provable: provableComposite(draft, plainAct(1), faults), covers: () => covers };
 }
 
 const faultsOf = ({ rules }: Draft, allowed: CompositeBounds | undefined): CompositeBounds =>
@@ -85,10 +95,10 @@ const childWords = (children: number): string => (children === 1 ? '1 child' : `
 function searchesIn(
   drafts: Pair<Draft>,
   settings: readonly NamedSetting[],
-  mostStates: number,
+  options: ComparisonOptions,
 ): readonly ClaimSearch[] {
   const sides = [new CompositeSystem(drafts[0]), new CompositeSystem(drafts[1])] as const;
-  return settings.map((setting) => specialisedSearch(sides, setting, mostStates));
+  return settings.map((setting) => specialisedSearch(sides, setting, options));
 }
 
 /** The proof, and the searches with the faults and sizes that it would have covered. */
@@ -129,7 +139,10 @@ function beyondTheBounds(drafts: Pair<Draft>, options: ComparisonOptions): Pick<
   ];
   return {
     proof: proofFor(changed, options),
-    largerSearches: searchesIn(drafts, settings, Math.min(options.mostStates, MAX_STATES_WITHOUT_PROOF)),
+    largerSearches: searchesIn(drafts, settings, {
+      ...options,
+      mostStates: Math.min(options.mostStates, MAX_STATES_WITHOUT_PROOF),
+    }),
   };
 }
 
@@ -143,19 +156,29 @@ function doubtAbout(drafts: Pair<Draft>, id: PropertyId): string | undefined {
   );
 }
 
+/** The searches for closure have their own sizes, whatever `--children` says. */
+function honestBounds(id: PropertyId, drafts: Pair<Draft>, { children, allowed }: ComparisonOptions): string {
+  const isClosure = id === UNDER_HONESTY.closure.property;
+  if (allowed !== undefined) return `with ${childWords(isClosure ? 2 : children)} and the allowed faults`;
+  if (!isClosure) return `with ${childWords(children)} and one kind of fault at a time`;
+  return needsGenericEngine(drafts)
+    ? 'with 1 or 2 children and one kind of fault at a time'
+    : 'with 2 children, and a crash of the coordinator or lost replies';
+}
+
 function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: ComparisonOptions): ClaimPlan {
-  const { children, allowed, mostStates } = options;
+  const { allowed } = options;
   const settings = [...compositeSettings(drafts, options), ...(allowed ? [] : [CLOSURE_WITHOUT_REPLIES])];
   const searches = needsGenericEngine(drafts)
     ? [
         ...setupsOf(drafts, options, false).map((setup) => genericSearch(drafts, setup, options)),
         genericRuns(drafts, options),
       ]
-    : [...searchesIn(drafts, settings, mostStates), runs.asSearch()];
+    : [...searchesIn(drafts, settings, options), runs.asSearch()];
   return {
     theorems: Object.values(UNDER_HONESTY),
     searches,
-    bounds: `with ${childWords(children)} and ${allowed === undefined ? 'one kind of fault at a time' : faultWords(options)}`,
+    bounds: (id) => honestBounds(id, drafts, options),
     ...beyondTheBounds(drafts, options),
     excuse: (id) => unclaimed(drafts[1], id),
     doubt: (id) => doubtAbout(drafts, id),
@@ -163,11 +186,11 @@ function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: Comparison
 }
 
 function dishonestPlan(honest: Pair<Draft>, options: ComparisonOptions): ClaimPlan {
-  const { children, allowed, mostStates, trustsCoordinator } = options;
+  const { children, allowed, trustsCoordinator } = options;
   const theorems = [atomicityDespiteLies];
   if (allowed?.rogueActs === 0) {
     const why = (): string => '--allow does not name the fault "rogue"';
-    return { theorems, searches: [], bounds: '', excuse: why, doubt: why };
+    return { theorems, searches: [], bounds: why, excuse: why, doubt: why };
   }
   const drafts = [withDishonestCoordinator(honest[0]), withDishonestCoordinator(honest[1])] as const;
   const act = plainAct(children);
@@ -183,7 +206,7 @@ function dishonestPlan(honest: Pair<Draft>, options: ComparisonOptions): ClaimPl
     : searchesIn(
         drafts,
         lies.map(([name, bounds]) => ({ name, judgedBy: 'steps', act, bounds })),
-        mostStates,
+        options,
       );
   const excuse = (id: PropertyId): string | undefined => {
     if (honest[1].switches.profile === 'mitigation_nocdl') return 'it is claimed only if a log decides';
@@ -192,7 +215,8 @@ function dishonestPlan(honest: Pair<Draft>, options: ComparisonOptions): ClaimPl
   return {
     theorems,
     searches,
-    bounds: `with ${childWords(children)} and ${allowed === undefined ? 'two lies, or one lie and a fault of the log' : faultWords(options)}`,
+    bounds: () =>
+      `with ${childWords(children)} and ${allowed === undefined ? 'two lies, or one lie and a fault of the log' : faultWords(options)}`,
     ...beyondTheBounds(drafts, options),
     excuse,
     doubt: (id) => doubtAbout(honest, id),

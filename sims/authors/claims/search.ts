@@ -9,7 +9,7 @@ import {
   type Pair,
   tellingSchedule,
 } from '../compared-scenes.ts';
-import { exploreScene, judgedIn } from '../scenes.ts';
+import { exploringScene, judgedIn } from '../scenes.ts';
 
 export const BASELINE = 0;
 export const CHANGED = 1;
@@ -46,11 +46,16 @@ export async function interruptibly<Result>(
 }
 
 /** A search of the specialised checker. Monitors multiply its states, so it has only those that are asked for. */
-export const specialisedSearch = (sides: Pair<Compared>, setting: NamedSetting, mostStates: number): ClaimSearch => ({
+export const specialisedSearch = (
+  sides: Pair<Compared>,
+  setting: NamedSetting,
+  options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause'>,
+): ClaimSearch => ({
   name: setting.name,
   checks: (property) => judgedIn(setting).some(({ id }) => id === property),
   async run(side, only) {
-    const { fallen, exercised, upTo } = exploreScene(sides[side].draft, setting, { mostStates, only, until: only });
+    const slices = exploringScene(sides[side].draft, setting, { mostStates: options.mostStates, only, until: only });
+    const { fallen, exercised, upTo } = await interruptibly(slices, options);
     return {
       violations: fallen.map((each) => ({ steps: each.way.length, run: tellingSchedule(each, side, sides, setting) })),
       exercised,
