@@ -133,7 +133,7 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   /** It may have expired by now, and its money must come back exactly once either way. */
   if (abandoned !== undefined) await answered(trial, 'release', abandoned);
   await trial.money.afterCalls();
-  await trial.money.compareAll(undefined, 'A day later');
+  await trial.money.compareAll(undefined, 'After a day in which only the jobs and timers of the hooks could change it');
   for (const each of orders) {
     await anotherOrderComesAndGoes(trial, each);
     await expectKnown(trial, each, 'hooks/forgets-key');
