@@ -15,7 +15,7 @@ import type {
   ComparisonResult,
   TellingSchedule,
 } from '../../properties/results/result.ts';
-import { scheduleOf, sentence } from '../../properties/sentences.ts';
+import { scheduleWithOutcomes, sentence } from '../../properties/sentences.ts';
 import { violationTimeline } from '../../properties/timeline.ts';
 import { partingOf } from '../model-checker/parting.ts';
 import { Rows } from '../model-checker/rows.ts';
@@ -153,7 +153,7 @@ export function tellingSchedule(
     clauses,
     falls,
     setting: setting.name,
-    schedule: scheduleOf(cut),
+    schedule: scheduleWithOutcomes(cut),
     parting: parting && { common, instead: inWords(instead, before) },
     timeline: violationTimeline(withCauses(cut), {
       property: property(id),
@@ -166,8 +166,9 @@ export function tellingSchedule(
 
 /** The registry steps from a position on, or the last observation if there are none. */
 function inWords(trace: readonly Observation[], from: number): readonly string[] {
-  const steps = registrySteps(trace).flatMap((index) => (index < from ? [] : (trace[index] ?? [])));
+  const earlier = registrySteps(trace).filter((index) => index < from).length;
+  const steps = scheduleWithOutcomes(trace).slice(earlier);
+  if (steps.length > 0) return steps.map(({ text }) => text);
   const last = trace.length > from ? trace.slice(-1) : [];
-  const words = traceWords(trace);
-  return (steps.length > 0 ? steps : last).map((each) => sentence(each, false, words[trace.indexOf(each)]));
+  return last.map((each) => sentence(each, false, traceWords(trace)[trace.length - 1]));
 }

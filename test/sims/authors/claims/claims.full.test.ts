@@ -69,3 +69,13 @@ test('if the baseline breaks Theorem 1, both of its lines say so', async () => {
   const broken = { verdict: 'broken', inBaseline: true };
   expect(claims.filter(({ property }) => property === 'T1')).toMatchObject([broken, broken]);
 });
+
+test('a run shows what each draft does about the same answer of the log', async () => {
+  const changed = draftFrom('reference+post-when-abort-loses');
+  const sides = [new CompositeSystem(REFERENCE), new CompositeSystem(changed)] as const;
+  const setting = { name: 'calm', judgedBy: 'steps', act: plainAct(2), bounds: CALM } as const;
+  const { violations } = await specialisedSearch(sides, setting, OPTIONS).run(CHANGED, ['T1']);
+  const { schedule, parting } = violations[0]?.run ?? expect.unreachable();
+  expect(schedule[parting?.common ?? 0]?.text).toMatch(/writes ABORT: lost.* POSTS/);
+  expect(parting?.instead[0]).toMatch(/writes ABORT: lost.* RELEASES/);
+});
