@@ -9,11 +9,16 @@ const DEADLINE = TIMERS.indexOf('deadline');
 /** A switch is faster here than a lookup by the name. */
 function bitOf(bound: Bound): BoundBits {
   switch (bound) {
-    case 'T_prepare': return 1;
-    case 'T_abort': return 2;
-    case 'T_hold': return 4;
-    case 'T_close': return 8;
-    case 'T_collect': return 16;
+    case 'T_prepare':
+      return 1;
+    case 'T_abort':
+      return 2;
+    case 'T_hold':
+      return 4;
+    case 'T_close':
+      return 8;
+    case 'T_collect':
+      return 16;
   }
 }
 

@@ -5,6 +5,7 @@ import type { Poke } from '../../../composite/mishaps.ts';
 import { NO_FAULTS, type Scenario } from '../../../composite/scenario.ts';
 import { messageOn, PlannedFaults, stepOf } from '../../../simulator/faults.ts';
 import type { PlanLanguage } from '../../../simulator/plan-language.ts';
+import { Counters } from '../../../system.ts';
 import {
   type CompositePlanEntry,
   type CompositeSetting,
@@ -15,7 +16,6 @@ import {
   type TimedFault,
   withPreparing,
 } from '../plan-entries.ts';
-import { Counters } from '../../../system.ts';
 import { POINT } from './fault-points.ts';
 import { Simulator } from './simulator.ts';
 

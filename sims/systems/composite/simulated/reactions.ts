@@ -3,8 +3,8 @@
  * log, and timers to the clock.
  */
 import { MachineRefused } from '../../../../model/machine/table.ts';
-import type { Operation } from '../../../composite/machine-program.ts';
 import { SECOND } from '../../../composite/engine-letters.ts';
+import type { Operation } from '../../../composite/machine-program.ts';
 import type { FaultPoint } from '../../../simulator/faults.ts';
 import type { MachineEvent, Timer } from '../../../simulator/parties.ts';
 import { callLog } from './decision-log.ts';
