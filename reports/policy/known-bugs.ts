@@ -21,11 +21,17 @@ function bugsOf(checks: readonly Check[]): readonly string[] {
 
 const bugsIn = (record: RunRecord): readonly string[] => bugsOf(violationsIn(record));
 
+/** An entry that names no bugs knows those which its own case shows in this run. One for a whole rule would know those of every case. */
+function bugsKnownTo(entry: Accepted, record: RunRecord): readonly string[] {
+  if (entry.bugs !== undefined) return entry.bugs[targetOf(record)] ?? [];
+  return bugsOf(violationsIn(record).filter((check) => check.suite === 'cases' && isOf(entry, check)));
+}
+
 /** The check's own entry. A release may add a case in which a known bug shows too, so an entry that has all its bugs also counts. */
 export function entryFor({ accepted }: Baseline, check: Check, record: RunRecord): Accepted | undefined {
   const bugs = check.verdict === 'violated' ? bugsOf([check]) : [];
   const hasItsBugs = (entry: Accepted): boolean =>
-    bugs.length > 0 && concerns(entry, record) && bugs.every((bug) => entry.bugs?.[targetOf(record)]?.includes(bug));
+    bugs.length > 0 && concerns(entry, record) && bugs.every((bug) => bugsKnownTo(entry, record).includes(bug));
   return accepted.find((entry) => isOf(entry, check)) ?? accepted.find(hasItsBugs);
 }
 
