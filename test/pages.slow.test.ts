@@ -96,10 +96,15 @@ describe('examples in a help text', () => {
 });
 
 describe('a tutorial', () => {
-  it.each(TUTORIALS)('%s shows a failure, its repair, FIXED and the gate, in that order', (page) => {
+  /** An author's repair is proved, and a vendor's passes in vitest. The others replay the failure. */
+  const OWN_WORDS: Record<string, readonly string[]> = {
+    'docs/guides/spec-author.md': ['broken', '^proved'],
+    [VENDOR]: ['Error: the hook', 'Tests +\\d+ passed'],
+  };
+
+  it.each(TUTORIALS)('%s shows a failure, its repair, a pass and the CI gate, in that order', (page) => {
     const shown = blocksOf(page).map(({ info, text }) => `${info}\n${text}`);
-    /** An author's repair is proved, and not replayed. */
-    const [failure, success] = page.endsWith('spec-author.md') ? ['broken', '^proved'] : ['FAIL', 'FIXED'];
+    const [failure, success] = OWN_WORDS[page] ?? ['FAIL', 'FIXED'];
     expect(shown.join('\n')).toMatch(new RegExp(`^${failure} .*^diff .*${success}.*^(npx )?finality gate `, 'ms'));
   });
 

@@ -195,6 +195,6 @@ test('a policy notices a suite that has lost its ledger and its invariant', asyn
   gate('--write-policy', 'policy.json');
   rmSync('.finality', { recursive: true });
   const { notes } = await shown(wallet(), options);
-  expect(notes.join()).toMatch(/Not tested: balances .* `ledger`/);
+  expect(notes.join()).toMatch(/Not tested: their own balances: none was checked.* `ledger`/);
   expect(judged()).toMatchObject({ code: 1, out: expect.stringMatching(/without\s+ledger,\s+always/) });
 });
