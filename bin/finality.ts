@@ -24,7 +24,7 @@ const complain = (text: string): void => note(concealingArguments(process.argv.s
 
 const HELP_WIDTH = 80;
 const DESCRIPTION = `${new Help().boxWrap(PURPOSE, HELP_WIDTH)}
-It also tests sagas, and applications that do not speak this protocol.
+It checks two-phase commit and sagas, both as models and as real programs.
 
 Which command do I run? If you have:
 ${WHICH_COMMAND.map(([has, ...commands]) => `  ${has.padEnd(31)}${commands.join(`\n${'then '.padStart(33)}`)}`).join('\n')}`;
