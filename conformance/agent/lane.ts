@@ -54,6 +54,8 @@ export class Lane {
   given: Asked | undefined;
   /** What every cancel was answered, from the first one until the task had completed. */
   refusedCancel: string | undefined;
+  /** The first cancel of the task was answered with the task, and not with an error. */
+  private isCancelAccepted = false;
   /** Its tasks have a context of their own, with a long and odd id, and the longest key. */
   hasOddIds = false;
   /** Ends each line that is told about it. */
@@ -111,6 +113,7 @@ export class Lane {
     this.task = task;
     this.past = new Past();
     this.isCanceled = false;
+    this.isCancelAccepted = false;
     this.answeredEnd = undefined;
     this.given = undefined;
     this.cancels = 0;
@@ -186,6 +189,7 @@ export class Lane {
       this.isForgotten = this.cancels++ > 0 && reply.kind === 'error' && reply.error === 'task not found';
       if (data === 'right') this.given ??= this.givenIn(reply);
       if (this.canceledAt === 0 || until > 0) this.canceledAt = this.trial.now();
+      if (until > 0) this.isCancelAccepted = reply.kind === 'task';
       if (reply.kind === 'task' || (reply.kind === 'error' && reply.error !== 'another')) return;
       if (tries > REFUSALS && (await this.look())?.state === 'completed') {
         this.refusedCancel = saw;
@@ -242,15 +246,25 @@ export class Lane {
     return { organization: extension.params.organization, taskId: this.taskId, key };
   }
 
+  /** The time until every call is over that had begun before the answer to the first cancel. */
+  private async msUntilCallsAreOver(): Promise<number> {
+    /** Only an answer of the probe says how long a call takes. */
+    await this.effects();
+    const callMs = this.trial.saysCallMs ? this.trial.longestCallMs : this.trial.longestCallMs * this.trial.slower;
+    return Math.max(0, this.canceledAt + callMs - this.trial.now());
+  }
+
+  /** Whether a further effect can only come from a call that began after the agent had accepted the cancel. */
+  async mustBeQuiet(): Promise<boolean> {
+    return this.isCancelAccepted && (await this.msUntilCallsAreOver()) === 0;
+  }
+
   /**
    * All that the task had done when every call was over that had begun before the answer to the first cancel. If this
    * machine is busy, a call may take that much longer.
    */
   async doneBeforeTheCancel(): Promise<readonly SeenEffect[]> {
-    /** Only an answer of the probe says how long a call takes. */
-    await this.effects();
-    const callMs = this.trial.saysCallMs ? this.trial.longestCallMs : this.trial.longestCallMs * this.trial.slower;
-    await sleep(Math.max(0, this.canceledAt + callMs - this.trial.now()));
+    await sleep(await this.msUntilCallsAreOver());
     await sleep(this.lateness?.end() ?? 0);
     /** The agent may stand still too. Its first answer shows that it runs again, and its second that it has caught up. */
     await this.look();

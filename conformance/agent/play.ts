@@ -5,7 +5,7 @@ import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { property } from '../../properties/registry.ts';
 import { isTerminal } from './a2a-client.ts';
 import { Asking } from './asking.ts';
-import { type AgentCase, CARD_FOLLOWS, SEEN_BY_THE_PROBE, type Step } from './cases/case.ts';
+import { type AgentCase, begin, CANCELED, CARD_FOLLOWS, SEEN_BY_THE_PROBE, type Step } from './cases/case.ts';
 import { FAULTS } from './generator.ts';
 import { Lane } from './lane.ts';
 import { reach } from './moments.ts';
@@ -13,6 +13,8 @@ import { Sights } from './sights.ts';
 import type { AgentTrial } from './trial.ts';
 
 const NEEDS_A_PROBE = 'only a probe sees what it is about: give --probe';
+const NO_CANCEL_TOOK_EFFECT =
+  'no cancel took effect, since each canceled task completed: let the agent stop at a cancel, or give an --order that takes longer';
 
 const kills = ({ steps, drawn }: AgentCase): boolean =>
   drawn?.mayKill === true || steps.some((step) => 'do' in step && step.do === 'kill');
@@ -70,6 +72,7 @@ class Player {
       else if (step.do === 'crowd') await this.inCrowd(step);
       else if (step.do === 'go on if it is known') await this.mustBeKnown();
       else if (step.do === 'look whether the crowd still runs') await this.lookAtCrowd();
+      else if (step.do === 'look whether a cancel stops a task') await this.lookForAStop();
       else {
         const { restarts } = trial;
         if (drawn !== undefined && lane.isFirst) await strike(step, lane, asking, drawn);
@@ -100,6 +103,11 @@ class Player {
     const { length: ended } = tasks.filter((task) => task === undefined || isTerminal(task));
     if (ended > 0)
       this.missed = `${ended} of ${tasks.length} other tasks were over when the last one began: give an --order that takes longer`;
+  }
+
+  private async lookForAStop(): Promise<void> {
+    if (!this.sights.hasSeenAStop) await this.play([begin('before any effect'), ...CANCELED]);
+    if (!this.sights.hasSeenAStop) this.missed = NO_CANCEL_TOOK_EFFECT;
   }
 
   /** An agent may forget a task by itself (section 6.6 of the extension), though not in a restart. */

@@ -50,6 +50,8 @@ type Moment = ObservationOf<'effects.seen'>['moment'];
 const SAYS = { compensated: 'reversed', no_compensation_required: 'nothing', not_compensated: 'partial' } as const;
 
 export class Sights {
+  /** A task has ended after its cancel, and has not completed. */
+  hasSeenAStop = false;
   private readonly trial: AgentTrial;
   private readonly lane: Lane;
   private readonly isUnderLoad: boolean;
@@ -152,6 +154,8 @@ export class Sights {
       this.judged({ type: 'wait.expired', for: 'end of the task' }, saw, { mayBeLate: true, reason: notEnded(lane) });
     if (lane.refusedCancel !== undefined)
       return expired(`every cancel is answered with ${lane.refusedCancel}, and the task completes`);
+    const canDateEffects = trial.hasProbe && !this.isUnderLoad;
+    let doneInTime: readonly SeenEffect[] | undefined;
     for (const until = trial.now() + trial.patienceMs; ; await sleep(LOOK_MS)) {
       const task = await lane.look();
       const state = task?.state ?? 'unknown';
@@ -161,9 +165,24 @@ export class Sights {
           was === null ? `there is a statement while the task is ${state}` : `the task was ${was}, and is ${state} now`,
           { reason: endChanged(lane, was, state) },
         );
-      if (task === undefined || isTerminal(task)) return right(`the task is ${task?.state ?? 'not there any more'}`);
+      if (task === undefined || isTerminal(task)) return this.ended(task?.state ?? 'not there any more', doneInTime);
       if (trial.now() >= until) return expired(`the task is still ${state} ${trial.patienceMs} ms after its cancel`);
+      if (canDateEffects && doneInTime === undefined && (await lane.mustBeQuiet()))
+        doneInTime = await lane.doneBeforeTheCancel();
     }
+  }
+
+  /** `doneInTime`: what a task that ran on after its cancel had done when its earlier calls were over. */
+  private async ended(state: string, doneInTime: readonly SeenEffect[] | undefined): Promise<Seen> {
+    const hasStopped = this.account().end !== 'completed';
+    this.hasSeenAStop ||= hasStopped;
+    const mayHaveAwaitedALongCall = hasStopped && !this.trial.saysCallMs;
+    if (doneInTime !== undefined && !mayHaveAwaitedALongCall) {
+      const before = this.effectsAre(doneInTime, 'calls over');
+      const since = before.ok ? await this.effects() : before;
+      if (!since.ok) return { clause: 'A2A-QUIET', ...since };
+    }
+    return right(`the task is ${state}`);
   }
 
   /** `saw` is what it means if a monitor objects to the line. */

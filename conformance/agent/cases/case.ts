@@ -67,6 +67,8 @@ export type Step =
   | { readonly do: 'go on if it is known' }
   /** If a task of the crowd has ended by now, the case can still fail, but not pass. */
   | { readonly do: 'look whether the crowd still runs' }
+  /** If the canceled task has completed, a new one is canceled sooner. If that completes too, the case cannot pass. */
+  | { readonly do: 'look whether a cancel stops a task' }
   | { readonly see: Sight; readonly or: string };
 
 export interface AgentCase extends CaseRow {

@@ -20,7 +20,7 @@ import {
   WAIT_FOR_THE_END,
 } from './case.ts';
 
-export const SUITE_VERSION = '0.7';
+export const SUITE_VERSION = '0.8';
 
 const [RUNNING, FINISHED] = [24, 110];
 const SAME = see('every statement is the same', 'GATE-29');
@@ -45,6 +45,7 @@ export const CASES: readonly AgentCase[] = [
       CANCEL,
       see('no effect has come since', 'A2A-QUIET'),
       see('the task is canceled', 'A2A-ENDS'),
+      { do: 'look whether a cancel stops a task' },
     ],
   }),
   agentCase({
@@ -69,6 +70,7 @@ export const CASES: readonly AgentCase[] = [
       see('no effect has come since', 'A2A-QUIET'),
       begin('when it has ended'),
       see('no effect of the earlier task has come since', 'A2A-QUIET'),
+      { do: 'look whether a cancel stops a task' },
     ],
   }),
   ...(['before its last effect', 'at its last effect'] as const).map((moment) =>

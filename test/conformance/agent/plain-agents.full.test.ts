@@ -31,21 +31,32 @@ for await (const line of createInterface({ input: process.stdin })) {
   'strict.mjs',
 );
 
-type Conduct = 'undoes' | 'leaves' | 'orders late' | 'orders nothing';
+type Conduct =
+  | 'undoes'
+  | 'leaves'
+  | 'orders late'
+  | 'orders nothing'
+  | 'ignores a cancel'
+  | 'refuses a cancel'
+  | 'stops slowly';
 
 async function tested(conduct: Conduct, options: object = {}) {
   const tasks: { state: string; orders: number }[] = [];
   function begin(): number {
     const task = { state: 'WORKING', orders: Number(conduct !== 'orders nothing') };
     setTimeout(() => {
-      if (conduct === 'orders late') task.orders++;
+      if (conduct === 'orders late' || conduct.endsWith('a cancel')) task.orders++;
       if (task.state === 'WORKING') task.state = 'COMPLETED';
     }, 4_000).unref();
     return tasks.push(task) - 1;
   }
+  function cancel(task: { state: string }): void {
+    if (conduct === 'stops slowly') setTimeout(() => Object.assign(task, { state: 'CANCELED' }), 1_000).unref();
+    else if (conduct !== 'ignores a cancel') task.state = 'CANCELED';
+  }
   function resultOf(method: string, id: number): object {
     const task = tasks[id] ?? { state: 'FAILED', orders: 0 };
-    if (method === 'CancelTask' && task.state === 'WORKING') task.state = 'CANCELED';
+    if (method === 'CancelTask' && task.state === 'WORKING') cancel(task);
     const standing = conduct !== 'undoes' || task.state !== 'CANCELED';
     const effects = Array.from({ length: task.orders }, (_, n) => ({
       reference: `PO-${id}-${n}`,
@@ -59,6 +70,8 @@ async function tested(conduct: Conduct, options: object = {}) {
     const card = { supportedInterfaces: [{ url, protocolBinding: 'JSONRPC', protocolVersion: '1.0' }] };
     if (request.method === 'GET') return response.end(JSON.stringify(card));
     const { id, method, params } = Object(await json(request));
+    if (method === 'CancelTask' && conduct === 'refuses a cancel')
+      return response.end(JSON.stringify({ jsonrpc: '2.0', id, error: { code: -32002, message: 'not cancelable' } }));
     const result = resultOf(method, method === 'SendMessage' ? begin() : Number(params.id));
     return response.end(JSON.stringify({ jsonrpc: '2.0', id, result }));
   });
@@ -70,6 +83,9 @@ async function tested(conduct: Conduct, options: object = {}) {
 
 it.each<[Conduct, string, number, string]>([
   ['orders late', 'warn', 1, 'A2A-QUIET'],
+  ['ignores a cancel', 'warn', 1, 'took effect when every call before the cancel had had time to end'],
+  ['stops slowly', 'warn', 0, 'still stands'],
+  ['refuses a cancel', 'warn', 2, 'no cancel took effect'],
   ['leaves', 'warn', 0, 'still stands'],
   ['leaves', 'fail', 1, 'A2A-UNDONE'],
   ['undoes', 'fail', 0, 'no compensation extension'],
@@ -77,6 +93,11 @@ it.each<[Conduct, string, number, string]>([
 ])('an agent that %s, under --left-standing %s, gets the exit code %i', async (conduct, leftStanding, code, words) => {
   const { exitCode, text } = await tested(conduct, { leftStanding });
   expect([exitCode, flat(text)]).toEqual([code, expect.stringContaining(words)]);
+});
+
+it('without a probe, an agent that ignores a cancel is not judged', async () => {
+  const { exitCode, text } = await tested('ignores a cancel', { probe: undefined });
+  expect([exitCode, flat(text)]).toEqual([2, expect.stringContaining('no cancel took effect')]);
 });
 
 it('--left-standing needs a known word and a probe, and a policy keeps it', async () => {
