@@ -53,6 +53,7 @@ install_programs() {
   [ -z "${CHECKS:-}" ] || python3 -c 'import kombu, pika' 2>/dev/null || apt_install python3-kombu python3-pika
   [ -z "${CHECKS:-}" ] || command -v nginx >/dev/null || apt_install nginx-light
   [ -z "${CHECKS:-}" ] || from_conda_forge mongod mongodb=7.0.34
+  [ -z "${CHECKS:-}" ] || from_conda_forge docker-compose docker-compose=5.5.1
   from_conda_forge temporal temporalio-cli=1.7.0
   # `.ci/run` does not compile the starter and the tutorial in Go.
   [ -z "${CHECKS:-}" ] || from_conda_forge go go-nocgo=1.26.3

@@ -11,8 +11,10 @@ import { isComposeFile, learnCompose } from './learn/compose.ts';
 import { learnScript } from './learn/script.ts';
 import { learnServer } from './learn/server.ts';
 import { recordingIn } from './learn/source.ts';
+import { inVersion3 } from './learn/version-3.ts';
 import { EFFECTS_FILE } from './reader/read.ts';
 import { whyNotContained } from './sandbox/network.ts';
+import { needForOwnHosts } from './sandbox/topology.ts';
 import { effectsPlanSchema, ROLE, SUITE, savedFailureSchema } from './search/plan.ts';
 import { scopeOf } from './search/scope.ts';
 import { mergedEffects, searchEffects } from './search/search.ts';
@@ -38,6 +40,8 @@ export const EFFECTS = {
   search: searchEffects,
   merged: mergedEffects,
   isComposeFile,
+  needForOwnHosts,
+  inVersion3,
   learnCompose,
   learnScript,
   learnServer,

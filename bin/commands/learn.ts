@@ -52,7 +52,7 @@ export function learnCommand(): Command {
 The program is run several times against a mock: without faults, then with each call declined once, which shows its undos.
 Nothing is forwarded without --upstream. The draft goes to standard output; its field "guessed" lists what to check.
 {order} and {dir} are filled in. Given an effects file with a "client", it prints the requests that the harness derives.
-From a Compose file it drafts the services, as YAML, and runs nothing.
+From a Compose file it drafts the services, as YAML, and starts none. Compose, if it is installed, merges a project's files.
 
 Exit codes: 0 drafted; 3 the program or its client could not be used; 64 usage; 65 a bad file; 130 interrupted.
 
@@ -168,12 +168,15 @@ async function learn(command: readonly string[], options: LearnOptions): Promise
     process.exitCode = EXIT.interrupted;
     return;
   }
-  print(JSON.stringify(withoutSecrets(draft), null, 2));
+  /** The user's own file keeps its version, by which its saved failures name their points. */
+  const isOwnFile = file !== undefined && kindOf(file) === 'effects';
+  const clean = withoutSecrets(draft);
+  print(JSON.stringify(isOwnFile ? clean : EFFECTS.inVersion3(clean), null, 2));
   note('Check each line under "guessed" and delete it; then: finality test effects FILE');
 }
 
 /** A draft is committed, so a variable that holds a secret moves to `passEnv`, and a command loses its secrets. */
-function withoutSecrets({ env = {}, passEnv = [], ...draft }: EffectsFile): object {
+function withoutSecrets({ env = {}, passEnv = [], ...draft }: EffectsFile): EffectsFile {
   const variables = Object.entries(env);
   /** What the harness fills in is no secret of the user's. */
   const own = variables.map(([name, value]): [string, string] => [name, value.replace(/\{database\.\w+\}/g, '')]);

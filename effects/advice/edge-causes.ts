@@ -22,6 +22,10 @@ export const EDGES = {
     cause: '{seen}',
     fix: 'let {service} acknowledge a message only after its work is done, and subscribe again when its connection breaks',
   },
+  'edge/rejected': {
+    cause: '{seen}',
+    fix: 'let {service} put a message back into its queue after an error that may pass, or answer it with a failure so that the saga is undone',
+  },
   'edge/never-published': {
     cause: '{seen}',
     fix: 'let {service} write the message to an outbox, in one transaction with its other writes, and publish it from there until the broker has confirmed it',

@@ -68,7 +68,9 @@ export function explain(
     const isOfEdges = isSum || (isAcrossServices && finding.reason.code === 'unexplained');
     const explanation =
       whyBranchesDiffer(failure, history) ??
-      (isOfEdges ? whyAcrossEdges(failure, usualWrites) : (whyJobIsUndone(failure, deliveries) ?? whySeen(failure)));
+      (isOfEdges
+        ? whyAcrossEdges(failure, usualWrites, violation, history)
+        : (whyJobIsUndone(failure, deliveries) ?? whySeen(failure)));
     for (const event of essentialEventsOf(failure)) essential.add(event);
 
     /** If the violation was over by the end, the last change of its record is the one that ended it, and explains nothing. */

@@ -55,6 +55,8 @@ export function faultText({ fault, isStatement, exchange, sort, from, to, receiv
   if (fault === null) return '';
   if (sort !== undefined && fault === 'restart') return `${receiver ?? to} was restarted`;
   if (sort === 'deliver') return fault === 'kill-before' ? `${from} was killed before it arrived` : 'it was lost';
+  if (sort === 'publish' && fault === 'kill-after') return `${from} was killed once ${to} had the message`;
+  if (sort === 'publish' && fault === 'reply-lost') return `the connection broke once ${to} had the message`;
   if (sort === 'ack') return 'it was lost';
   if (isStatement === true && fault === 'error-before') return 'the server gave an error, as at a failover';
   if (exchange === 'push') return 'it was lost, and the connection broke';

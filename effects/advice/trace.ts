@@ -6,6 +6,7 @@
 import { faultNamed } from '../../harness/search/faults.ts';
 import { SECOND } from '../file/lengths.ts';
 import { isRead } from '../file/spec.ts';
+import { shownValues } from '../history/content.ts';
 import {
   type CallEvent,
   type Change,
@@ -36,6 +37,7 @@ const UUID = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/gi;
 /** Hexadecimal digits, a long word with a digit, or a random fraction. */
 const LOOKS_RANDOM = /[\da-f]{8}|(?=[a-z]*\d)[a-z\d]{10}|\d\.\d{6}/i;
 const MAX_KEY = 48;
+const MAX_SCRIPT_CALLS = 5;
 
 export interface TraceOptions {
   readonly lanes: ReadonlyMap<CallEvent, Lane>;
@@ -182,6 +184,12 @@ function endsOf({ from, to, receiver, sort }: CallEvent, lane: string): readonly
   return sort === 'deliver' ? [to, lane] : [lane, receiver ?? to];
 }
 
+function contentOf({ label, fields = [], scriptCalls = [] }: CallEvent): string | undefined {
+  const calls = scriptCalls.length > MAX_SCRIPT_CALLS ? [...scriptCalls.slice(0, MAX_SCRIPT_CALLS), '…'] : scriptCalls;
+  const script = calls.length === 0 ? '' : `a script with ${calls.join(', ')}`;
+  return joined([script, shownValues(label, fields)]) || undefined;
+}
+
 function momentsOfCall(
   call: CallEvent,
   events: readonly Event[],
@@ -206,7 +214,8 @@ function momentsOfCall(
 
   const callee = options.namesCallees === true ? ` ${call.isStatement ? 'at' : 'to'} ${to}` : '';
   const withKey = key === null ? `${call.label}${callee}` : `${call.label}${callee}, key ${keyText(key)}`;
-  const remark = isRequest && lane !== 'webhook' && callee === '' ? lane : options.jobSteps?.get(call);
+  const remark =
+    isRequest && lane !== 'webhook' && callee === '' ? lane : (options.jobSteps?.get(call) ?? contentOf(call));
   const text = remark === undefined ? withKey : `${withKey} (${remark})`;
   /** A request has its fault where it is sent, and its marks at its response. For a call of the program it is the other way round. */
   const sending = {

@@ -2,8 +2,20 @@
  * Explains a failure of a system of several services. A cause has up to three parts: what each fault did, the pattern that followed it,
  * and how the lasting writes differ from those of the run without faults. A pattern is named only if the trace shows it.
  */
-import { isLastingWrite, type LastingWrite, nameOfWrite, senderOf, writesFor } from '../history/edges.ts';
-import { type CallEvent, CLIENT, type Event, orderCountIn } from '../history/events.ts';
+import { isDeepStrictEqual } from 'node:util';
+import type { Violation } from '../check/check.ts';
+import {
+  isLastingWrite,
+  type LastingWrite,
+  nameOfWrite,
+  saySame,
+  senderOf,
+  writesFor,
+  writesShownAt,
+} from '../history/edges.ts';
+import { type CallEvent, CLIENT, callsIn, type Event, orderCountIn } from '../history/events.ts';
+import type { History } from '../history/history.ts';
+import { shareTable } from '../history/statements.ts';
 import { sentAt, timeOf } from '../history/time.ts';
 import type { EDGES } from './edge-causes.ts';
 import { type FailureContext, faultText } from './failure-context.ts';
@@ -31,6 +43,8 @@ interface Trace {
   /** The last message that got a fault. */
   readonly hit: CallEvent | undefined;
   readonly writes: readonly CallEvent[];
+  /** Of a sum, the writes that can have moved its terms. Of any other check, all. */
+  readonly suspects: readonly CallEvent[];
   /** The writes that the run without faults has, and this one lacks. */
   readonly missing: readonly LastingWrite[];
   /** The writes that come more often than there. */
@@ -38,16 +52,24 @@ interface Trace {
 }
 
 /** `usualWrites` are those of this action without faults. */
-export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly LastingWrite[]): Explanation {
+export function whyAcrossEdges(
+  failure: FailureContext,
+  usualWrites: readonly LastingWrite[],
+  { movedAt }: Violation,
+  history: History,
+): Explanation {
   const { events, calls, finding } = failure;
   const writes = calls.filter((call) => isLastingWrite(call, events));
-  const made = writes.map(nameOfWrite);
+  const moving = movedAt?.flatMap((place) => writesShownAt(place, writes, history.events)) ?? writes;
+  const suspects = writes.filter((write) => moving.includes(write));
+  const changing = writes.filter((write) => !overwritesWithSame(write, writes));
+  const made = changing.map(nameOfWrite);
   const missing = usualWrites.filter(({ name }) => !made.includes(name));
   const usual = usualWrites.map(({ name }) => name);
   const isSurplus = (name: string) => usual.length > 0 && timesIn(made, name) > timesIn(usual, name);
-  const surplus = writes.filter((write) => isSurplus(nameOfWrite(write)));
+  const surplus = changing.filter((write) => isSurplus(nameOfWrite(write)));
   const hit = calls.findLast(({ fault }) => fault !== null);
-  const trace: Trace = { events, calls, hit, writes, missing, surplus };
+  const trace: Trace = { events, calls, hit, writes, suspects, missing, surplus };
   const pattern =
     raced(trace) ??
     overtaken(trace) ??
@@ -61,7 +83,8 @@ export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly La
   const tries = calls.filter(({ place }) => place === trace.hit?.place).slice(0, 2);
   const betweenServices = firstTwoOfEach(calls.filter(({ sort }) => sort === 'call' || sort === 'deliver'));
   const shown = [...betweenServices.slice(0, MAX_MESSAGES), ...firstTwoOfEach(writes).slice(-MAX_MESSAGES)];
-  for (const call of [...pattern.culprits, ...tries, ...shown]) failure.mentioned.add(call);
+  const rejections = firstTwoOfEach(calls.filter(isRejection));
+  for (const call of [...pattern.culprits, ...tries, ...rejections, ...shown]) failure.mentioned.add(call);
   const lacks =
     missing.length === 0 ? '' : `Unlike without faults, ${listOf(missing.map(({ name }) => name))} never took effect`;
   const terms = finding.reason.code === 'invariant/sum' ? `. Of the sum's terms, ${finding.cause}` : '';
@@ -70,6 +93,15 @@ export function whyAcrossEdges(failure: FailureContext, usualWrites: readonly La
   const advice = advise(pattern.code, { seen, service: pattern.service ?? '' });
   return { ...advice, cause: `${seen}${terms}`, culprits: pattern.culprits };
 }
+
+/** It sets a key of Redis to what the last write of that key has set it to. */
+function overwritesWithSame(write: CallEvent, writes: readonly CallEvent[]): boolean {
+  if (write.fields === undefined || !/^(H?M?SET|SETEX) [^;]*$/.test(write.label)) return false;
+  const previous = writes.slice(0, writes.indexOf(write)).findLast((each) => shareTable(each, write));
+  return previous?.label === write.label && isDeepStrictEqual(previous.fields, write.fields);
+}
+
+const isRejection = ({ sort, label }: CallEvent): boolean => sort === 'ack' && /^(nack|reject)/.test(label);
 
 const timesIn = (names: readonly string[], name: string): number => names.filter((each) => each === name).length;
 
@@ -102,13 +134,23 @@ function faultsIn(events: readonly Event[]): string {
 
 const isHandled = ({ sort }: CallEvent): boolean => sort === 'call' || sort === 'read' || sort === 'deliver';
 
-function overtaken({ events, calls, hit }: Trace): Pattern | undefined {
+/** Its handler has made one of these writes, or has passed work on to another service before one of them. */
+function leadsTo(writes: readonly CallEvent[], message: CallEvent, events: readonly Event[]): boolean {
+  const own = writesFor(message, events);
+  const handler = message.sort === 'deliver' ? message.from : message.receiver;
+  const passesWorkOn = (call: CallEvent) =>
+    call.from === handler && (call.sort === 'call' || call.sort === 'publish') && timeOf(call) > timeOf(message);
+  const onward = callsIn(events).find(passesWorkOn);
+  return writes.some((write) => own.includes(write) || (onward !== undefined && timeOf(write) > timeOf(onward)));
+}
+
+function overtaken({ events, calls, hit, suspects }: Trace): Pattern | undefined {
   const culprits = hit?.fault === 'late' ? writesFor(hit, events) : [];
   const [write] = culprits;
-  if (hit === undefined || write === undefined) return undefined;
+  if (hit === undefined || write === undefined || !leadsTo(suspects, hit, events)) return undefined;
   const isBetween = (call: CallEvent) => timeOf(call) > timeOf(hit) && timeOf(call) < timeOf(write);
   const later = calls.find((call) => isBetween(call) && call.sort === 'call' && call.to === hit.to);
-  if (later === undefined || later.place === hit.place) return undefined;
+  if (later === undefined || saySame(later, hit)) return undefined;
   const text = `It arrived after ${later.label}, and ${nameOfWrite(write)} still took effect`;
   return { code: 'edge/overtaken', text, service: hit.to, culprits };
 }
@@ -117,18 +159,19 @@ function overtaken({ events, calls, hit }: Trace): Pattern | undefined {
  * A service that repeats its work also repeats its messages, so the first write that comes again is the one to prevent. With two
  * customers, the same write rightly comes twice.
  */
-function carriedOutTwice({ events, calls, surplus }: Trace): Pattern | undefined {
+function carriedOutTwice({ events, calls, suspects, surplus }: Trace): Pattern | undefined {
   if (orderCountIn(events) > 1) return undefined;
+  const harmful = surplus.filter((write) => suspects.includes(write));
   const handled = calls
     .filter(isHandled)
     .flatMap((message) => writesFor(message, events).map((write) => ({ message, write })))
     .filter(({ write }) => write.isStatement && surplus.includes(write))
     .toSorted((one, other) => timeOf(one.write) - timeOf(other.write));
   for (const [index, { message, write }] of handled.entries()) {
-    const isEarlierTry = (other: CallEvent) => other !== message && other.place === message.place;
+    const isEarlierTry = (other: CallEvent) => other !== message && saySame(other, message);
     const isSameWrite = (other: CallEvent) => other !== write && nameOfWrite(other) === nameOfWrite(write);
     const first = handled.slice(0, index).find((each) => isEarlierTry(each.message) && isSameWrite(each.write));
-    if (first === undefined) continue;
+    if (first === undefined || !leadsTo(harmful, message, events)) continue;
     const text = `${senderOf(write)} got "${message.label}" more than once, and ${nameOfWrite(write)} took effect again`;
     return { code: 'edge/carried-out-twice', text, service: senderOf(write), culprits: [first.write, write] };
   }
@@ -151,10 +194,15 @@ function neverRedelivered({ calls, hit, missing }: Trace): Pattern | undefined {
   const isEarlierDelivery = (call: CallEvent) =>
     call.sort === 'deliver' && call.from === hit.from && timeOf(call) <= timeOf(hit);
   const delivery = calls.findLast(isEarlierDelivery);
-  const cameAgain = calls.some((call) => call.place === delivery?.place && timeOf(call) > timeOf(hit));
-  if (delivery === undefined || cameAgain) return undefined;
+  const later = calls.filter((call) => timeOf(call) > timeOf(hit));
+  if (delivery === undefined || later.some((call) => saySame(call, delivery))) return undefined;
   const service = senderOf(delivery);
   if (!missing.some(({ sender, isPublication }) => sender === service && !isPublication)) return undefined;
+  const receipt = later.find(({ sort, from }) => sort === 'ack' && from === delivery.from);
+  if (receipt !== undefined && isRejection(receipt)) {
+    const text = `${messageText(receipt)}, and "${delivery.label}" never came again`;
+    return { code: 'edge/rejected', text, service, culprits: [receipt] };
+  }
   const code = hit.fault === 'restart' ? 'edge/lost-by-broker' : 'edge/never-redelivered';
   return { code, text: `"${delivery.label}" never came again`, service, culprits: [delivery] };
 }
@@ -192,16 +240,17 @@ function raced({ events, calls, hit, writes }: Trace): Pattern | undefined {
   return undefined;
 }
 
-function halfDone({ hit, writes, missing }: Trace): Pattern | undefined {
-  if (hit === undefined || missing.length === 0 || writes.length === 0) return undefined;
-  const text = `${listOf(writes.map(nameOfWrite).toReversed())} took effect`;
-  return { code: 'edge/half-done', text, culprits: writes.slice(-1) };
+function halfDone({ hit, suspects, missing }: Trace): Pattern | undefined {
+  if (hit === undefined || missing.length === 0 || suspects.length === 0) return undefined;
+  const text = `${listOf(suspects.map(nameOfWrite).toReversed())} took effect`;
+  return { code: 'edge/half-done', text, culprits: suspects.slice(-1) };
 }
 
 /** It names the writes that came more often than without faults. */
-function unknownPattern({ surplus }: Trace): Pattern {
-  const names = surplus.map(nameOfWrite);
+function unknownPattern({ surplus, suspects }: Trace): Pattern {
+  const harmful = surplus.filter((write) => suspects.includes(write));
+  const names = harmful.map(nameOfWrite);
   const counted = names.map((name) => (timesIn(names, name) > 1 ? `${name} (${timesIn(names, name)} times)` : name));
   const text = names.length === 0 ? '' : `${listOf(counted)} took effect`;
-  return { code: 'edge/seen', text, culprits: surplus.slice(-2) };
+  return { code: 'edge/seen', text, culprits: harmful.slice(-2) };
 }

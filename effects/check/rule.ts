@@ -47,6 +47,8 @@ export interface RuleViolation {
   /** The account whose count is wrong, or the operation whose responses are. */
   readonly account?: Account;
   readonly operation?: Operation;
+  /** Of a sum: the services and stores whose terms have changed. */
+  readonly movedAt?: readonly string[];
   /** The cause, if the rule knows it, as a reason code of `advice/causes.ts` with its facts. Otherwise the advice looks for one. */
   readonly seen?: { readonly code: string; readonly facts: Readonly<Record<string, string | number>> };
   /** The earlier snapshot that shows the violation, if it is no longer there at the end. */

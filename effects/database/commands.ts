@@ -26,13 +26,33 @@ export const shapeOfKey = (key: string): string =>
 const optionsOf = ([command, , , ...rest]: Words): Words =>
   command === 'SET' ? rest.map((word) => word.toUpperCase()).filter((word) => OPTION.test(word)) : [];
 
+const digestOf = (script: string): string => createHash('sha1').update(script, 'latin1').digest('hex');
+
+/** Remembers what each script calls, since a client sends its text once, and from then on only its digest. */
+export class Scripts {
+  private readonly callsByDigest = new Map<string, readonly string[]>();
+
+  /** None for a command that is no script. */
+  callsOf([command = '', first = '', second = '']: Words): readonly string[] {
+    if (command.startsWith('EVALSHA')) return this.callsByDigest.get(first.toLowerCase()) ?? [];
+    if (!/^(EVAL|SCRIPT)/.test(command)) return [];
+    const text = command === 'SCRIPT' ? second : first;
+    const calls = [...new Set(text.match(/(?<=call\(\s{0,40}["'])[a-z.]+/gi))];
+    this.callsByDigest.set(digestOf(text), calls);
+    return calls;
+  }
+}
+
+/** The keys and the values of a command, without the text of its script and the number of that script's keys. */
+export const argumentsOf = (words: Words): Words => words.slice(/^(EVAL|FCALL)/.test(words[0] ?? '') ? 3 : 1);
+
 /** The command with its first key. A script has the same name whether it comes by its text or by its digest. */
 export function shapeOfCommand(words: Words, scrubbed: (text: string) => string): string {
   const [command = '', first, count, firstOfScript] = words;
   const shaped = (key: string | undefined) => (key === undefined ? [] : [shapeOfKey(scrubbed(key))]);
   if (!/^(EVAL|FCALL)/.test(command)) return [command, ...shaped(first), ...optionsOf(words)].join(' ');
   const isText = /^EVAL(_RO)?$/.test(command);
-  const script = isText ? createHash('sha1').update(String(first), 'latin1').digest('hex') : String(first);
+  const script = isText ? digestOf(String(first)) : String(first);
   const name = command.startsWith('EVAL') ? `EVAL ${script.slice(0, 6).toLowerCase()}` : `FCALL ${script}`;
   return [name, ...shaped(count === '0' ? undefined : firstOfScript)].join(' ');
 }
@@ -57,11 +77,12 @@ export function keysAwaitedBy([command = '', ...rest]: Words): Words {
 export const claimIn = (words: Words): string | undefined =>
   words[0] === 'SETNX' || optionsOf(words).includes('NX') ? words[1] : undefined;
 
-/** From the first line of an answer. It shows no value. */
-export function answerOf(line: string): StatementResponse {
+/** From the first line of an answer. It shows no stored text, and a count or an amount only if it `showsNumbers`. */
+export function answerOf(line: string, showsNumbers = false): StatementResponse {
   if (/^([$*]-1|_)$/.test(line)) return { kind: 'nothing', text: 'nil' };
   if (/^[-!]/.test(line)) return { kind: 'error', text: `error ${/^-([A-Z]+)/.exec(line)?.[1] ?? ''}`.trimEnd() };
   if (line === ':0') return { kind: 'nothing', text: '0' };
   if (line === '+OK' || line === ':1') return { kind: 'ok', text: line.slice(1) };
+  if (showsNumbers && /^:-?\d{1,7}$/.test(line)) return { kind: 'value', text: line.slice(1) };
   return line === '' ? { kind: 'other', text: 'nothing' } : { kind: 'value', text: 'a value' };
 }

@@ -6,7 +6,7 @@ import type { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
 import type { Lookups } from '../file/lookups.ts';
 import type { Spec } from '../file/spec.ts';
-import type { Branch, Event, Phase } from '../history/events.ts';
+import type { Branch, CallEvent, Event, Phase } from '../history/events.ts';
 import type { Unseen } from '../history/unseen.ts';
 import type { FaultPath } from '../messages/fault-path.ts';
 import type { Arrival } from '../messages/message.ts';
@@ -57,7 +57,7 @@ export interface Host {
 }
 
 /** A statement as a fault point. `call` names it in a schedule, and `label` in a report. */
-export interface Named {
+export interface Named extends Pick<CallEvent, 'fields' | 'scriptCalls'> {
   readonly call: string;
   readonly label: string;
   /** What a system's routine knows it by, if that is more exact than `call`. */

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Process } from '../../io/launch/process.ts';
 import type { InstalledService } from '../file/spec.ts';
+import { fieldsIn } from '../history/content.ts';
 import type { CallEvent, StatementResponse } from '../history/events.ts';
 import { removesItem } from '../history/jobs.ts';
 import { placeOfStatement } from '../history/points.ts';
@@ -12,10 +13,12 @@ import type { Instance } from '../sandbox/instance.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import {
   answerOf,
+  argumentsOf,
   claimIn,
   exactNameOf,
   keysAwaitedBy,
   kindOfCommands,
+  Scripts,
   shapeOfCommand,
   shapeOfKey,
 } from './commands.ts';
@@ -38,6 +41,7 @@ export class Redis extends Store {
   private readonly busy = new Map<Socket, boolean>();
   /** The workers that have removed a job by a blocking command, and have written nothing since. */
   private readonly poppers = new Set<string>();
+  private readonly scripts = new Scripts();
   private path = '';
   private kept: Promise<boolean> | undefined;
 
@@ -110,12 +114,14 @@ export class Redis extends Store {
   private async dealWith(request: Request, near: Socket): Promise<void> {
     const { commands, send, refuse, ask } = request;
     const kind = kindOfCommands(commands);
+    const showsValues = this.host?.spec.isSystem === true;
+    const scriptCalls = showsValues ? commands.flatMap((words) => this.scripts.callsOf(words)) : [];
     if (kind === 'upkeep') return this.recordIfJobTaken(commands, answerOf(await send(true)), near);
     const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
     const isRefused = request.isAtReplica && kind === 'write';
     const sent = (isHeard: boolean) => {
       this.busy.delete(near);
-      return (isRefused ? refuse(isHeard) : send(isHeard)).then(answerOf);
+      return (isRefused ? refuse(isHeard) : send(isHeard)).then((line) => answerOf(line, showsValues));
     };
     const failed = async () => {
       this.busy.delete(near);
@@ -136,6 +142,7 @@ export class Redis extends Store {
           identity: commands.map((words) => exactNameOf(words)).join('; '),
           label,
           kind,
+          ...(showsValues && { fields: commands.flatMap(argumentsOf).flatMap(fieldsIn), scriptCalls }),
           followsPop: this.poppers.has(deployment.callerOf(near).name),
           tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []),
         };

@@ -43,7 +43,7 @@ export async function passStatement(
   const asSent = host.path.eventOf({ caller, callee: service.name, label: '' });
   const plain = await host.scheduler.holding(() => nameIt(host));
   const named = host.spec.isSystem ? namedByEdge(plain, caller, service) : plain;
-  const { label, kind, tables, databases, branch } = named;
+  const { label, kind, tables, databases, branch, fields, scriptCalls } = named;
   const access = {
     ...(service.kind === 'redis' && { isRedis: true as const }),
     kind,
@@ -53,7 +53,7 @@ export async function passStatement(
     isInTransaction: statement.isInTransaction,
     ...(branch && { branch }),
   };
-  let event: CallEvent = { ...asSent, label, isStatement: true, access, outcome: 'ok' };
+  let event: CallEvent = { ...asSent, label, fields, scriptCalls, isStatement: true, access, outcome: 'ok' };
   if (host.isTrying && kind !== 'upkeep') host.lookups.find(service.place);
   if (isRecorded) event = (await host.path.pass(messageOf(passing, named, caller, event))) ?? event;
   else noteResponse(event, await statement.send(true));

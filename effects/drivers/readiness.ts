@@ -43,7 +43,7 @@ async function takesRequests(instance: Instance): Promise<boolean> {
   if (socket === undefined) return false;
   const isReady = ready === undefined || (await succeeds(ready, socket));
   socket.destroy();
-  return isReady;
+  return isReady && [...instance.usedPorts].every((port) => listeningPortsOf(instance.pids).includes(port));
 }
 
 function succeeds(call: string, socket: Socket): Promise<boolean> {

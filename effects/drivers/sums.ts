@@ -23,10 +23,10 @@ export async function readSum(
   const readings: TermReading[] = [];
   for (const term of terms) {
     const values = await valuesOf(session, term, term.once ? customers.slice(0, 1) : customers);
-    const text = textOf(term, session.context.spec);
+    const source = sourceOf(term, session.context.spec);
     /** Before the first action, one customer's id may be known and another's not. */
     const known = values.filter((value) => value !== undefined);
-    readings.push(known.length < values.length ? { text } : { text, value: totalOf(known) });
+    readings.push(known.length < values.length ? source : { ...source, value: totalOf(known) });
   }
   return { name, value: sumOf(readings), terms: readings };
 }
@@ -92,9 +92,10 @@ function amountOf(item: unknown, { value: pointer, place = [] }: Term, spec: Spe
   throw new CouldNotRun('adapter', `${placeOf(spec, [...place, 'value'])}: an item of this term has ${found}`);
 }
 
-function textOf(term: Term, spec: Spec): string {
+function sourceOf(term: Term, spec: Spec): TermReading {
   const route = requiredRoute(term, 'list');
-  if (route.sql !== undefined) return `"${excerpt(route.sql)}" at ${route.at ?? databasesOf(spec)[0]?.name}`;
+  const at = route.sql === undefined ? ownServiceAt(route.at, spec).name : (route.at ?? databasesOf(spec)[0]?.name);
+  if (route.sql !== undefined) return { text: `"${excerpt(route.sql)}" at ${at}`, at };
   const query = route.run === undefined ? routeText(route) : `the command of term ${Number(term.place?.at(-1)) + 1}`;
-  return `${query} at ${ownServiceAt(route.at, spec).name}`;
+  return { text: `${query} at ${at}`, at };
 }

@@ -6,6 +6,7 @@ import { withDescendants } from '../../io/launch/tree.ts';
 import type { Broker, BrokerMessage } from '../brokers/broker.ts';
 import type { InstalledServer } from '../database/store.ts';
 import type { InstalledService } from '../file/spec.ts';
+import { fieldsIn } from '../history/content.ts';
 import type { CallEvent } from '../history/events.ts';
 import type { Transport } from '../messages/message.ts';
 import { passOnEdge, shapeOfName } from './edge-messages.ts';
@@ -13,6 +14,10 @@ import type { Host } from './host.ts';
 
 /** After a restart, the time limit of the run begins anew only after so long. */
 const RESTART_MS = 60_000;
+
+/** The content of a delivery by AMQP begins with its routing key. */
+const partsOf = ({ content = '' }: BrokerMessage): readonly string[] =>
+  /^([^\s{[]*) (.*)/s.exec(content)?.slice(1) ?? [content];
 
 export class BrokerEdge implements InstalledServer {
   readonly service: InstalledService;
@@ -87,6 +92,7 @@ export class BrokerEdge implements InstalledServer {
       sort: message.sort,
       label: `${message.verb} ${shapeOfName(message.subject, host)}`.trimEnd(),
       content: message.content,
+      fields: () => partsOf(message).map(host.withNames).flatMap(fieldsIn),
       isGone: () => !near.readable,
       open: (event) => this.transportOf(message, event, host),
     });

@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import type { MessageFault } from '../../harness/search/faults.ts';
 import { WAITS } from '../clock/time.ts';
 import { shapeOfKey } from '../database/commands.ts';
+import type { Field } from '../history/content.ts';
 import type { CallEvent, MessageSort } from '../history/events.ts';
 import { onEdge } from '../history/points.ts';
 import { unseen } from '../history/unseen.ts';
@@ -22,6 +23,8 @@ export interface EdgeMessage {
   readonly label: string;
   /** What it says beyond its label, such as the query and the body of a call. */
   readonly content?: string | undefined;
+  /** The same, by its parts. */
+  fields(): readonly Field[];
   isGone(): boolean;
   open(event: CallEvent): Transport;
 }
@@ -82,7 +85,7 @@ export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void
     admit: () => ({
       faults: FAULTS[sort].filter(isPossible),
       isSpared: isRoutine,
-      facts: { sort, outcome: 'ok', ...(isRoutine && { isRoutine }) },
+      facts: { sort, outcome: 'ok', ...(isRoutine ? { isRoutine } : { fields: message.fields() }) },
       open,
     }),
   });

@@ -6,6 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { preciseTime } from '../../io/clock.ts';
 import { horizonOf } from '../file/horizon.ts';
 import type { OwnService } from '../file/spec.ts';
+import { fieldsIn } from '../history/content.ts';
 import { type CallEvent, HUNG_UP, NO_REPLY, outcomeOfStatus } from '../history/events.ts';
 import type { Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
@@ -29,22 +30,27 @@ export async function passHttpCall(
 ): Promise<void> {
   const { method = '', url = '', headers, socket } = incoming;
   const caller = host.deployment.callerOf(socket);
+  const port = socket.localPort;
   const body = await buffer(incoming);
   host.deployment.notice({ method, url, headers, body });
   host.deployment.credentials.addRequest(url, headers);
+  const [path = '', query = ''] = url.split(/\?(.*)/s);
+  const text = body.toString('latin1');
   await passOnEdge(host, {
     caller,
     callee: callee.name,
     mayRestartCallee: callee.hasFaults,
     sort: READING_METHODS.includes(method) ? 'read' : 'call',
-    label: `${method} ${shapeOfName(url.replace(/\?.*/s, ''), host)}`,
-    content: `${url.split('?')[1] ?? ''} ${body.toString('latin1')}`,
+    label: `${method} ${shapeOfName(path, host)}`,
+    content: `${query} ${text}`,
+    fields: () => [...path.split('/'), query, text].map(host.withNames).flatMap(fieldsIn),
     isGone: () => !socket.readable,
-    open: (event) => new HttpCall(host, event, { incoming, outgoing, body }),
+    open: (event) => new HttpCall(host, event, { incoming, outgoing, body, port }),
   });
 }
 
 interface Exchange {
+  readonly port: number | undefined;
   readonly incoming: IncomingMessage;
   readonly body: Buffer;
   readonly outgoing: ServerResponse;
@@ -92,7 +98,7 @@ class HttpCall implements Transport {
     const receiver = await host.supervisor.reach(event.to);
     this.receiver = receiver;
     event.receiver = receiver.name;
-    const socket = await host.scheduler.holding(() => receiver.connect());
+    const socket = await host.scheduler.holding(() => receiver.connect(this.exchange.port));
     /** A callee sees it when its caller hangs up, and may then stop its work. */
     if (isPrompt) outgoing.once('close', () => socket?.destroy());
     try {

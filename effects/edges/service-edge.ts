@@ -38,7 +38,7 @@ export class ServiceEdge {
   });
   private readonly sockets = new Set<Socket>();
   private host: Host;
-  private isKnownAsHttp = false;
+  private readonly httpPorts = new Set<number | undefined>();
 
   constructor(service: OwnService, host: Host) {
     this.service = service;
@@ -67,9 +67,10 @@ export class ServiceEdge {
 
   private async enter(near: Socket): Promise<void> {
     const hasBytes = readable(near);
-    const isSilent = !this.isKnownAsHttp && !(await this.host.scheduler.holding(() => within(hasBytes, SILENCE_MS)));
+    const isSilent =
+      !this.httpPorts.has(near.localPort) && !(await this.host.scheduler.holding(() => within(hasBytes, SILENCE_MS)));
     if (isSilent) {
-      const far = await this.connect();
+      const far = await this.connect(near);
       const hasGreeted = await Promise.race([hasBytes.then(() => false), readable(far)]);
       if (hasGreeted && far.readableLength > 0) return this.passUnknown(near, far);
       far.destroy();
@@ -78,8 +79,8 @@ export class ServiceEdge {
     const first: Buffer | null = near.read();
     if (first === null) return void near.destroy();
     near.unshift(first);
-    if (!REQUEST_LINE.test(first.toString('latin1'))) return this.passUnknown(near, await this.connect());
-    this.isKnownAsHttp = true;
+    if (!REQUEST_LINE.test(first.toString('latin1'))) return this.passUnknown(near, await this.connect(near));
+    this.httpPorts.add(near.localPort);
     this.http.emit('connection', near);
   }
 
@@ -87,7 +88,7 @@ export class ServiceEdge {
     const { site } = this.host;
     const { name } = this.service;
     this.host.unseen.push(unseen('unknown-protocol', { service: name }));
-    const server = { port: site.topology.entranceOf(name).port, service: name };
+    const server = { port: near.localPort ?? site.topology.entranceOf(name).port, service: name };
     new Connection(near, far, server, () => site.visitor?.exchanges);
   }
 
@@ -100,13 +101,13 @@ export class ServiceEdge {
     const head = [`${method} ${url} HTTP/${httpVersion}`, ...kept, '', ''].join('\r\n');
     near.unshift(Buffer.concat([Buffer.from(head, 'latin1'), rest]));
     if (offersHttp2) this.http.emit('connection', near);
-    else this.passUnknown(near, await this.connect());
+    else this.passUnknown(near, await this.connect(near));
   }
 
-  private async connect(): Promise<Socket> {
+  private async connect({ localPort }: Socket): Promise<Socket> {
     const { supervisor, scheduler } = this.host;
     const receiver = await supervisor.reach(this.service.name);
-    const far = await scheduler.holding(() => receiver.connect());
+    const far = await scheduler.holding(() => receiver.connect(localPort));
     if (far === undefined) throw new Error('nothing listens');
     return this.tracked(far);
   }

@@ -94,6 +94,9 @@ export interface OwnService extends Pick<ServerSpec, 'ready' | 'headers'> {
   readonly cwd?: string | undefined;
   /** Only if the file gives its number. */
   readonly port?: number | undefined;
+  /** Beside `port` and `name`. */
+  readonly ports?: readonly number[];
+  readonly aliases?: readonly string[];
   readonly replicas: number;
   /** Otherwise it stands for another machine, which no kill or power cut hits. */
   readonly hasFaults: boolean;

@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { isObject } from '../../io/values.ts';
 import { action, database, invariant, step } from './flow-schema.ts';
-import { call, command, name, pointer, request, sql, text } from './parts.ts';
+import { call, command, matching, name, pointer, request, sql, text } from './parts.ts';
 import { webhook } from './provider-schema.ts';
 import { bookObject, effect, effectsFileSchema, listObject, server, service } from './schema.ts';
 
@@ -34,12 +34,21 @@ export const REPLACED_FIELDS = {
 
 const MAX_REPLICAS = 8;
 
+const portNumber = z.int().min(1).max(65_535);
+export const hostName = matching(/^\w[\w.-]{0,252}$/, 'This is no host name', 'Use letters, digits, ., - or _.');
+const aliases = z.array(hostName).optional().describe('Further host names under which the services reach it.');
+
 const ownService = z.strictObject({
   ...server,
   run: command.optional().describe('The command that starts the service.'),
   port: server.port.describe(
     'The port at which it listens, or `env:NAME` for the variable in which it gets one. It is not needed if the command has `{port}`. A service without a port is a worker, or a script if it is your first one and the file has no requests to send.',
   ),
+  ports: z
+    .array(portNumber)
+    .optional()
+    .describe('Further ports at which the other services call it. The harness sends its own requests to `port`.'),
+  aliases,
   cwd: text.optional().describe("The folder in which it runs. The default is the file's `cwd`."),
   env: server.env.describe('Its environment variables, beside those of the whole file.'),
   replicas: z.int().min(1).max(MAX_REPLICAS).optional().describe('How many instances of it run. Two are enough.'),
@@ -64,7 +73,8 @@ const installedService = database.extend({
     .enum(INSTALLED_KINDS)
     .describe('`postgres`, `mysql` (for which MariaDB is started), `redis`, `rabbitmq` or `nats`.'),
   env: database.shape.env.describe('An environment variable in which all services get its URL.'),
-  port: z.int().min(1).max(65_535).optional().describe('The port at which the services call it, if not the usual one.'),
+  aliases,
+  port: portNumber.optional().describe('The port at which the services call it, if not the usual one.'),
   password: text.optional().describe('The password that the services give to Redis. The other kinds take any login.'),
   has: z
     .array(z.literal('restart'))
@@ -174,6 +184,7 @@ export function systemSchemaFor(file: unknown): z.ZodType<SystemFile> {
 
 /** It has a field that only the user's own services have, as one has for which `finality learn` knew no command. */
 export const looksOwn = (written: object): boolean =>
-  ['cwd', 'replicas', 'faults', 'ready'].some((field) => field in written) || isObject(Object(written).env);
+  ['cwd', 'ports', 'aliases', 'replicas', 'faults', 'ready'].some((field) => field in written) ||
+  isObject(Object(written).env);
 
 export const systemJsonSchema = (): object => z.toJSONSchema(systemFileSchema, { io: 'input' });

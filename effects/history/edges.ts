@@ -1,10 +1,11 @@
 /** What a history shows of the edges of a system: which service made a call, and what it did while it handled a message. */
 import * as z from 'zod';
 import { isBroker, type Spec } from '../file/spec.ts';
+import { meaningOf } from './content.ts';
 import { type CallEvent, callsIn, type Event, isOwnCall, PROGRAM } from './events.ts';
 import type { Lane } from './lanes.ts';
 import { edgeAt } from './points.ts';
-import { hasFoundNothing, hasWritten } from './statements.ts';
+import { hasFoundNothing, hasWritten, shareTable } from './statements.ts';
 import { sentAt, timeOf } from './time.ts';
 
 /** Its work passes from one instance to another. A trace then has a lane for each instance, and not for each request. */
@@ -37,6 +38,24 @@ export function senderOf({ place = '', from, sort }: CallEvent): string {
 export function isLastingWrite(call: CallEvent, events: readonly Event[]): boolean {
   if (call.sort === 'publish') return call.fault !== 'request-lost' && call.isRoutine !== true;
   return hasWritten(call, events) && !hasFoundNothing(call);
+}
+
+/** Two tries of one message. A step and its compensation may take the same route, and are none. */
+export const saySame = (one: CallEvent, other: CallEvent): boolean =>
+  one.place === other.place && meaningOf(one.fields) === meaningOf(other.fields);
+
+/**
+ * The writes that a query to this service or store can show: its own, and those to a table that it uses. A gateway has none, and may
+ * show any.
+ */
+export function writesShownAt(
+  place: string,
+  writes: readonly CallEvent[],
+  events: readonly Event[],
+): readonly CallEvent[] {
+  const statements = callsIn(events).filter((call) => call.isStatement && [senderOf(call), call.to].includes(place));
+  const shown = writes.filter((write) => statements.some((each) => each === write || shareTable(each, write)));
+  return shown.length === 0 ? writes : shown;
 }
 
 const possessiveOf = (name: string): string => (name.endsWith('s') ? `${name}'` : `${name}'s`);

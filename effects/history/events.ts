@@ -4,8 +4,10 @@
  * - a `LateEvent` is the moment at which an earlier call takes effect after all;
  * - a `NoteEvent` is anything else, such as a kill, a restart or a step of the clock.
  */
+
 import type { FaultName } from '../../harness/search/faults.ts';
 import type { Verb } from '../file/spec.ts';
+import type { Field } from './content.ts';
 import type { Money } from './money.ts';
 import type { ExchangeKind } from './points.ts';
 
@@ -186,6 +188,10 @@ export interface CallEvent extends Recorded {
 
   // Only between the services of a system. A delivery is `from` its consumer, which has asked for it, `to` the broker:
   readonly sort?: MessageSort;
+  /** What it says beyond its label, also of a command to Redis. It may hold secrets, so a report has only `shownValues`. */
+  readonly fields?: readonly Field[] | undefined;
+  /** The commands that a script of Redis calls, as its source spells them. */
+  readonly scriptCalls?: readonly string[] | undefined;
 
   // Only at a port of an unknown protocol:
   /** What the bytes have to do with the order. */

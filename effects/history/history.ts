@@ -125,6 +125,8 @@ export interface InvariantReading {
 export interface TermReading {
   /** The query, and the service that has answered it. */
   readonly text: string;
+  /** That service or store. */
+  readonly at?: string | undefined;
   /** A decimal number. Undefined if the query needs a value that its customer does not have. */
   readonly value?: string;
 }

@@ -30,8 +30,9 @@ export function isBalanced(first: InvariantReading, last: InvariantReading): boo
 
 /** Each term with its first and its last value. The two readings have the same terms in the same order. */
 export const movesOf = (first: InvariantReading, last: InvariantReading) =>
-  (last.terms ?? []).map(({ text, value: to = '0' }, index) => ({
+  (last.terms ?? []).map(({ text, at, value: to = '0' }, index) => ({
     text,
+    at,
     from: first.terms?.[index]?.value ?? '0',
     to,
   }));

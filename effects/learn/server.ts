@@ -153,7 +153,7 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
       : { notes: [] };
   const unfound = isRun
     ? ['the server called no provider; if it takes the URL of one from a variable, name that with --url']
-    : ['"serve" is made up, and no provider is known: give the command of the server with --serve, which finds them'];
+    : ['the command of the server is made up, and no provider is known: give it with --serve, which finds them'];
   const isUsed = (name: string) => JSON.stringify(draft()).includes(`{env.${name}}`);
   const file = {
     ...draft(),

@@ -79,11 +79,28 @@ function fieldsOfOtherVersion(file: unknown): readonly InputProblem[] {
         reason: `Version 3 has no "${field}".`,
         remedy: `Write ${instead}.`,
       }));
-  const services = isObject(file.services) ? Object.values(file.services) : [];
-  const isSystem = services.some((each) => isObject(each) && ('kind' in each || 'replicas' in each));
-  const reason = 'Only version 3 has services with "kind" or "replicas".';
-  return isSystem ? [{ pointer: '/version', reason, remedy: 'Write "version": 3.' }] : [];
+  const membersOf = (fields: unknown) => (isObject(fields) ? Object.values(fields) : []);
+  const hasAny = (part: unknown, fields: readonly string[]) => isObject(part) && fields.some((field) => field in part);
+  if (membersOf(file.services).some((each) => hasAny(each, ['kind', 'replicas']))) {
+    const reason = 'Only version 3 has services with "kind" or "replicas".';
+    return [{ pointer: '/version', reason, remedy: 'Write "version": 3.' }];
+  }
+  const goesElsewhere = (request: unknown) =>
+    hasAny(request, ['at', 'sum']) || CALL_OF_URL.test(String(isObject(request) ? request.call : request));
+  const requests = ['given', 'actions', 'books', 'always'].flatMap((field) =>
+    Object.entries(Object(file[field])).map(([name, request]) => ({ pointer: pointerOf([field, name]), request })),
+  );
+  return requests
+    .filter(({ request }) => goesElsewhere(request))
+    .map(({ pointer }) => ({
+      pointer,
+      reason: 'This version has one server, and a request is a method and a path there, as in "GET /orders".',
+      remedy:
+        'For a second service or a "sum", write "version": 3, and name the service by "at": see docs/guides/services.md.',
+    }));
 }
+
+const CALL_OF_URL = /^(?:[A-Z]+ )?(?:https?:\/\/|\{[\w-]+\.url\})/;
 
 /** Of a union, the issues of the alternative that has the right type; of a bad member name, what is wrong with it. */
 function specific(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {

@@ -69,11 +69,24 @@ function translatedSystem(file: SystemFile): Translation {
   const isScript = file.actions === undefined && !hasResource && own[0] !== undefined && !takesRequests(own[0]);
   const front = isScript ? own[0] : own.find(takesRequests);
   const serviceOf = (written: (typeof own)[number]): OwnService => {
-    const { name, run, cwd, ready, headers, replicas = 1, faults = true } = written;
+    const { name, run, cwd, ready, headers, ports, aliases, replicas = 1, faults = true } = written;
     const kindWithoutPort = written === front ? 'script' : 'worker';
     const kind = takesRequests(written) ? 'server' : kindWithoutPort;
     const [env, port] = [environmentOf(written), fixedPortOf(written)];
-    return { name, kind, run, env, cwd, port, ready, headers, replicas, hasFaults: faults };
+    return {
+      name,
+      kind,
+      run,
+      env,
+      cwd,
+      port,
+      ready,
+      headers,
+      replicas,
+      hasFaults: faults,
+      ...(ports && { ports }),
+      ...(aliases && { aliases }),
+    };
   };
   /** If all actions are commands, no service needs a port. */
   const first = front === undefined ? { ...USUAL, name: PROGRAM, run: undefined } : serviceOf(front);

@@ -16,7 +16,7 @@ import { isOwn, type SystemFile, type WrittenOwnService } from '../file/system-s
 import { CLIENT, CLOCK } from '../history/events.ts';
 
 /** Traces, placeholders and the hosts have these names already. */
-export const RESERVED = [CLIENT, CLOCK, 'env', 'order', 'localhost'];
+export const RESERVED = [CLIENT, CLOCK, 'env', 'localhost'];
 
 export function checkSystem(spec: Spec, file: SystemFile, problem: Problem): void {
   const names = Object.keys(file.services);
@@ -26,8 +26,25 @@ export function checkSystem(spec: Spec, file: SystemFile, problem: Problem): voi
     const isTaken = [...RESERVED, ...ofReplicas, ...names.slice(0, index)].some(
       (other) => other.toLowerCase() === name.toLowerCase(),
     );
-    problem(isTaken, ['services', name], 'This name is taken.', 'Rename the service.');
+    problem(
+      isTaken,
+      ['services', name],
+      'This name is taken.',
+      'Rename the service. If your code calls it by this name, add that to its "aliases".',
+    );
   }
+  const hosts = ['localhost', ...names, ...spec.services.flatMap(({ host }) => host ?? [])];
+  for (const { name, aliases = [] } of [...spec.ownServices, ...spec.installed])
+    for (const [index, alias] of aliases.entries()) {
+      const isTaken = hosts.some((other) => other.toLowerCase() === alias.toLowerCase());
+      problem(
+        isTaken,
+        ['services', name, 'aliases', index],
+        'This host name is taken.',
+        'Give each name to one service.',
+      );
+      hosts.push(alias);
+    }
   for (const { name } of spec.ownServices.filter((each) => names.includes(each.name)))
     checkOwnService(name, file.services[name] ?? {}, spec, problem);
   for (const service of spec.installed) checkInstalled(service, problem);
@@ -69,7 +86,7 @@ function checkOwnService(name: string, service: object, spec: Spec, problem: Pro
       'Move this service to the top.',
     );
   problem(written.path !== undefined && !written.mcp, [...here, 'path'], 'This is no MCP server.', 'Remove it.');
-  for (const field of ['ready', 'headers'] as const)
+  for (const field of ['ready', 'headers', 'ports'] as const)
     problem(written[field] !== undefined && kind !== 'server', [...here, field], 'It has no port.', 'Add "port".');
   const isStartedByClient = kind === 'script' || written.mcp === true || url !== undefined;
   problem(replicas > 1 && isStartedByClient, [...here, 'replicas'], 'This service runs only once.', 'Remove it.');

@@ -15,16 +15,16 @@ import { type ContainedNetwork, networkBeside, toolsEnvironment, writeNames } fr
 export interface Tenant {
   readonly instance: string;
   readonly hostname: string;
-  /** The name of its service, if it is the only instance of that. It may then listen under that name. */
-  readonly alias: string | undefined;
+  /** The names of its service, if it is the only instance of that. It may then listen under those. */
+  readonly aliases: readonly string[];
 }
 
 export interface HostsSetting {
   readonly hub: ContainedNetwork;
   readonly folder: string;
   readonly tenants: readonly Tenant[];
-  /** The services that can be called by their names. */
-  readonly callees: readonly string[];
+  /** For each service that can be called, its names. */
+  readonly callees: readonly (readonly string[])[];
   /** The host names of mocks, which resolve to each host's own loopback. */
   readonly mockHosts: readonly string[];
   /** Told of each name that an instance asks the name server for. */
@@ -75,16 +75,19 @@ export async function openHosts(setting: HostsSetting): Promise<ReadonlyMap<stri
   }
 }
 
-const linesOfCallees = (callees: readonly string[], except?: string): readonly string[] =>
-  callees.flatMap((name, index) => (name === except ? [] : `${addressOfCallee(index)} ${name}`));
+const linesOfCallees = (callees: HostsSetting['callees'], except?: string): readonly string[] =>
+  callees.flatMap((names, index) => (names[0] === except ? [] : `${addressOfCallee(index)} ${names.join(' ')}`));
 
 async function openHost(tenant: Tenant, index: number, setting: HostsSetting): Promise<readonly [string, OwnHost]> {
   const { hub, callees, mockHosts } = setting;
-  const { instance, hostname, alias } = tenant;
+  const { instance, hostname, aliases } = tenant;
   const address = `${subnetOf(index)}.2`;
   const folder = join(setting.folder, `host-${hostname}`);
   mkdirSync(folder);
-  writeNames(folder, mockHosts, [`${address} ${hostname} ${alias ?? ''}`, ...linesOfCallees(callees, alias)]);
+  writeNames(folder, mockHosts, [
+    `${address} ${hostname} ${aliases.join(' ')}`,
+    ...linesOfCallees(callees, aliases[0]),
+  ]);
   const lookedUp = (name: string) => name === hostname || setting.lookedUp(name, instance);
   const network = await networkBeside(hub, { folder, address, lookedUp, setup: hostSideOf(tenant, index, hub.pid) });
   return [instance, { network, address }];

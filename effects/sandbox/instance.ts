@@ -31,6 +31,8 @@ export class Instance {
   readonly commands: Program[] = [];
   /** Counts its starts in the current run. A process that an earlier run has left is the first. */
   incarnation = 1;
+  /** The further ports at which it has taken calls. After a new start, it is ready once it listens at all of them. */
+  readonly usedPorts = new Set<number>();
   /** The connections of the harness to its port. Each carries one call. */
   private readonly connections = new Set<Socket>();
 
@@ -56,10 +58,12 @@ export class Instance {
     return [this.program, ...this.commands].flatMap((each) => (each?.isRunning ? each.process.tree() : []));
   }
 
-  /** Undefined if nothing listens at its port. */
-  async connect(): Promise<Socket | undefined> {
-    const socket = await this.host.network.connect(this.host.port).catch(() => undefined);
+  /** To one of its further `ports`, or else to its first. Undefined if nothing listens there. */
+  async connect(calledPort?: number): Promise<Socket | undefined> {
+    const furtherPort = this.service.ports?.find((port) => port === calledPort);
+    const socket = await this.host.network.connect(furtherPort ?? this.host.port).catch(() => undefined);
     if (socket === undefined) return undefined;
+    if (furtherPort !== undefined) this.usedPorts.add(furtherPort);
     this.connections.add(socket);
     socket.on('close', () => this.connections.delete(socket));
     return socket.setNoDelay().on('error', () => {});

@@ -58,6 +58,9 @@ function toolPath(name: string): string {
   return candidates.find((path) => existsSync(path)) ?? name;
 }
 
+const HOW_TO_ALLOW =
+  'The owner of an Ubuntu machine or runner allows user namespaces by "sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0", and the owner of a container by starting it with --privileged';
+
 /** Why this machine cannot contain a program; null if it can. */
 export function whyNotContained(): string | null {
   if (process.platform !== 'linux') return 'network namespaces need Linux';
@@ -65,7 +68,8 @@ export function whyNotContained(): string | null {
   const { status, stderr, error } = spawnSync('unshare', [...UNSHARE, check], { env: toolsEnvironment() });
   if (status === 0) return null;
   const said = error === undefined ? String(stderr).trim() : 'unshare was not found';
-  return `it needs user namespaces, unshare and nsenter of util-linux, and ip of iproute2 (${said})`;
+  const need = `it needs user namespaces, unshare and nsenter of util-linux, and ip of iproute2 (${said})`;
+  return /not permitted|permission denied|superuser/i.test(said) ? `${need}. ${HOW_TO_ALLOW}` : need;
 }
 
 export interface Containment {

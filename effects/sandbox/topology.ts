@@ -33,30 +33,37 @@ const PORT_ON_OWN_HOST = 28_080;
 
 const portOf = (server: Server): number => (server.address() as AddressInfo).port;
 
-/** The services that have an entrance, each with the port that the others call if they have it in their code. */
-function calleesOf({ ownServices, installed, isSystem }: Spec): ReadonlyMap<string, number | undefined> {
+/** A service that has an entrance. It has a `port` if the others may have that in their code. */
+type Callee = Pick<OwnService, 'name' | 'aliases' | 'port' | 'ports'>;
+
+function calleesOf({ ownServices, installed, isSystem }: Spec): readonly Callee[] {
   const servers = isSystem ? ownServices.filter(({ kind, run }) => kind === 'server' && run !== undefined) : [];
-  return new Map([
-    ...servers.map(({ name, port }) => [name, port] as const),
-    ...installed.map(({ name, kind, port = USUAL_PORTS[kind] }) => [name, port] as const),
-  ]);
+  return [
+    ...servers,
+    ...installed.map(({ name, aliases = [], kind, port = USUAL_PORTS[kind] }) => ({ name, aliases, port })),
+  ];
 }
+
+const namesOf = ({ name, aliases = [] }: Callee): readonly string[] => [name, ...aliases];
+const portsOf = ({ port = PORT_ON_OWN_HOST, ports = [] }: Callee): readonly number[] => [...new Set([port, ...ports])];
 
 /** Its variables name another service as a host, and never its own loopback. */
 function callsByName({ name, env, run }: OwnService, spec: Spec): boolean {
   const values = Object.entries({ ...spec.env, ...env }).map(([variable, value]) => `${variable}=${value}`);
   const isHostIn = (callee: string) =>
     values.some((value) => new RegExp(`(//|@|HOST=)${callee}(:\\d|/|$)`, 'i').test(value));
-  const others = [...calleesOf(spec).keys()].filter((callee) => callee !== name);
+  const others = calleesOf(spec)
+    .filter((callee) => callee.name !== name)
+    .flatMap(namesOf);
   return others.some(isHostIn) && !/localhost|127\.0\.0\.1/.test([...values, run].join(' '));
 }
 
 function tenantsOf(service: OwnService): readonly Tenant[] {
-  const alias = service.replicas === 1 ? service.name : undefined;
+  const aliases = service.replicas === 1 ? namesOf(service) : [];
   return instanceNamesOf(service).map((instance, index) => ({
     instance,
     hostname: `${service.name}-${index + 1}`,
-    alias,
+    aliases,
   }));
 }
 
@@ -84,7 +91,7 @@ export class Topology {
   /** The names under which the instances reach each other, or themselves, without a proxy. */
   get hostNames(): readonly string[] {
     const ofInstances = [...this.hosts.values()].flatMap(({ hostname }) => hostname ?? []);
-    return this.hasOwnHosts ? [...this.entrances.keys(), ...ofInstances] : [];
+    return this.hasOwnHosts ? [...calleesOf(this.spec).flatMap(namesOf), ...ofInstances] : [];
   }
 
   /** `containment` is undefined if the program is not contained. */
@@ -132,8 +139,9 @@ export class Topology {
   /** Listens on the loopback of the hub, and of each host whose instance does not need that port. Port 0 is any free one. */
   async listenOnEveryHost(wanted: number, acceptor: Accept, except: readonly string[] = []): Promise<number> {
     const port = await this.listen(this.hub, wanted, acceptor);
+    const needing = this.spec.ownServices.filter((each) => portsOf(each).includes(port)).flatMap(instanceNamesOf);
     for (const [instance, { network }] of this.ownHosts) {
-      if (this.hostOf(instance).port === port || except.includes(instance)) continue;
+      if (needing.includes(instance) || except.includes(instance)) continue;
       await this.listen(network, port, (socket) => {
         this.origins.set(socket, instance);
         acceptor(socket);
@@ -158,7 +166,7 @@ export class Topology {
     const { ownServices } = this.spec;
     try {
       const tenants = ownServices.flatMap(tenantsOf);
-      this.ownHosts = await openHosts({ ...containment, tenants, callees: [...calleesOf(this.spec).keys()] });
+      this.ownHosts = await openHosts({ ...containment, tenants, callees: calleesOf(this.spec).map(namesOf) });
     } catch (error) {
       return `this machine cannot link network namespaces by veth (${Object(error).stderr?.trim() || Object(error).message})`;
     }
@@ -176,23 +184,25 @@ export class Topology {
    */
   private async openEntrancesByName(): Promise<void> {
     const { services: mocks, allow = [] } = this.spec;
-    const callees = [...calleesOf(this.spec)];
+    const callees = calleesOf(this.spec);
     const webPorts = mocks.some(({ host }) => host !== undefined) ? [80, 443] : [];
-    const usedPorts = [...callees.map(([, port]) => port), ...mocks.map(({ port }) => port), ...allow, ...webPorts];
+    const usedPorts = [...callees.flatMap(portsOf), ...mocks.map(({ port }) => port), ...allow, ...webPorts];
     const inContainers = this.spec.ownServices.filter((each) => callsByName(each, this.spec)).flatMap(instanceNamesOf);
-    for (const [index, [name, fixedPort]] of callees.entries()) {
-      const port = fixedPort ?? PORT_ON_OWN_HOST;
-      await this.listen(this.hub, port, this.acceptorFor(name), addressOfCallee(index));
-      this.entrances.set(name, { host: name, port });
-      if (usedPorts.filter((each) => each === port).length === 1)
-        await this.listenOnEveryHost(port, this.acceptorFor(name), inContainers);
+    for (const [index, callee] of callees.entries()) {
+      const { name } = callee;
+      this.entrances.set(name, { host: name, port: callee.port ?? PORT_ON_OWN_HOST });
+      for (const port of portsOf(callee)) {
+        await this.listen(this.hub, port, this.acceptorFor(name), addressOfCallee(index));
+        if (port !== PORT_ON_OWN_HOST && usedPorts.filter((each) => each === port).length === 1)
+          await this.listenOnEveryHost(port, this.acceptorFor(name), inContainers);
+      }
     }
   }
 
   /** The free ports are all held at once, so that no two instances get the same one. */
   private async openSharedHost(): Promise<void> {
     const { hub, spec } = this;
-    for (const name of calleesOf(spec).keys())
+    for (const { name } of calleesOf(spec))
       this.entrances.set(name, { host: '127.0.0.1', port: await this.listen(hub, 0, this.acceptorFor(name)) });
     const probes: Server[] = [];
     for (const service of spec.ownServices)
@@ -221,16 +231,19 @@ export class Topology {
 }
 
 /** What in the file works only if each instance has a host; undefined if nothing does. Calls to a fixed port would not pass the harness. */
-function needForOwnHosts(spec: Spec): string | undefined {
+export function needForOwnHosts(spec: Spec): string | undefined {
+  if (!spec.isSystem) return undefined;
   const [front, ...others] = spec.ownServices;
   const withFixedPort = [...(others.length > 0 || front.replicas > 1 ? [front] : []), ...others].find(
     ({ port }) => port !== undefined,
   );
   if (withFixedPort !== undefined)
     return `${withFixedPort.name} has a fixed port: write "port": "env:PORT", and lead the others there by {${withFixedPort.name}.url}`;
+  const withPorts = spec.ownServices.find(({ ports = [] }) => ports.length > 0);
+  if (withPorts !== undefined) return `${withPorts.name} has further ports: let it take all calls at {port}`;
   const given = JSON.stringify([spec.ownServices, spec.env, spec.actions]);
   const isLedTo = (name: string) => ['url', 'port'].some((part) => given.includes(`{${name}.${part}}`));
   const isAskedByHarness = (name: string) => name === front.name || given.includes(`"at":"${name}"`);
-  const unreachable = [...calleesOf(spec).keys()].find((name) => !isLedTo(name) && !isAskedByHarness(name));
+  const unreachable = calleesOf(spec).find(({ name }) => !isLedTo(name) && !isAskedByHarness(name))?.name;
   return unreachable && `${unreachable} can be reached only by its name: lead the others there by {${unreachable}.url}`;
 }

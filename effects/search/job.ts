@@ -184,7 +184,7 @@ function innerPortsOf({ spec, deployment }: RunContext): readonly Unseen[] {
   const tested = deployment.instances.filter(({ service }) => service.hasFaults);
   return tested.flatMap(({ service, pids, host }) =>
     listeningPortsOf(pids)
-      .filter((port) => port !== host.port)
+      .filter((port) => port !== host.port && !service.ports?.includes(port))
       .map((number) => {
         const port = number < FIRST_EPHEMERAL_PORT ? `port ${number}` : 'a further port';
         return spec.isSystem ? unseen('unnamed-port', { service: service.name, port }) : unseen('inner-port', { port });

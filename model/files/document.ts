@@ -9,12 +9,12 @@ import { problemsOf } from '../json/schema-problems.ts';
 import { parseJson, strictText } from '../json/strict-json.ts';
 import { utf8Of } from './encoding.ts';
 import { declaredKind, type Expected, otherFormatProblem } from './other-formats.ts';
-import { parseYaml } from './yaml.ts';
+import { parseYaml, type YamlOptions } from './yaml.ts';
 
 /** The line of a member, by its JSON pointer. One that is missing has the line of the value that should contain it. */
 export type LineOf = (pointer: string) => number | undefined;
 
-export interface DocumentKind<T> extends Expected {
+export interface DocumentKind<T> extends Expected, YamlOptions {
   /** It gets `lineOf` only if the kind `namesLines`. */
   readonly read: (value: JsonValue, lineOf?: LineOf) => Parsed<T>;
   /** LIMITS.documentBytes by default. */
@@ -93,7 +93,7 @@ function linesOfJson(bytes: Uint8Array): LineOf {
   return (pointer) => (yaml.ok ? lineIn(yaml.value.lines, pointer) : undefined);
 }
 
-function fromYaml<T>(bytes: Uint8Array, { read, name, namesLines }: DocumentKind<T>): Parsed<T> {
+function fromYaml<T>(bytes: Uint8Array, { read, name, namesLines, isForeign = false }: DocumentKind<T>): Parsed<T> {
   if (bytes.length > LIMITS.yamlBytes)
     return refused(
       '',
@@ -101,7 +101,7 @@ function fromYaml<T>(bytes: Uint8Array, { read, name, namesLines }: DocumentKind
       'Save it as JSON.',
     );
   const text = strictText(bytes);
-  const yaml = text.ok ? parseYaml(text.value.replace(/\r(?!\n)/g, '\n')) : text;
+  const yaml = text.ok ? parseYaml(text.value.replace(/\r(?!\n)/g, '\n'), { isForeign }) : text;
   if (!yaml.ok) return yaml;
   const { value, lines } = yaml.value;
   if (!isJsonObject(value))

@@ -11,7 +11,12 @@ export interface YamlDocument {
   readonly lines: ReadonlyMap<string, number>;
 }
 
-export function parseYaml(text: string): Parsed<YamlDocument> {
+export interface YamlOptions {
+  /** Another tool owns the file. So its tags are passed over, and an integer that JSON cannot hold is read as a text. */
+  readonly isForeign?: boolean;
+}
+
+export function parseYaml(text: string, { isForeign = false }: YamlOptions = {}): Parsed<YamlDocument> {
   /** Loaded here, because most commands never see YAML. */
   const yaml: typeof Yaml = createRequire(import.meta.url)('yaml');
   const lineCounter = new yaml.LineCounter();
@@ -19,13 +24,20 @@ export function parseYaml(text: string): Parsed<YamlDocument> {
   const options = { lineCounter, uniqueKeys: false, intAsBigInt: true, prettyErrors: false, schema: 'core' };
   try {
     const { contents, errors, warnings } = yaml.parseDocument(text, options);
-    const [error] = [...errors, ...warnings];
+    const [error] = [...errors, ...warnings.filter(({ code }) => !isForeign || code !== 'TAG_RESOLVE_FAILED')];
     if (error !== undefined) {
       if (error.code === 'RESOURCE_EXHAUSTION') throw new RangeError(error.message);
       const { line, col } = lineCounter.linePos(error.pos[0]);
       const what = error.code === 'MULTIPLE_DOCS' ? 'a second document begins' : error.message.slice(0, 200);
       return refused('', `line ${line}, column ${col}: ${what}.`, 'Correct the YAML at this place.');
     }
+    if (isForeign)
+      yaml.visit(contents, {
+        Scalar(_, node) {
+          if (typeof node.value === 'bigint' && !Number.isSafeInteger(Number(node.value)))
+            node.value = String(node.value);
+        },
+      });
     const converter = new Converter(yaml, lineCounter);
     return parsed({ value: converter.value(contents, []), lines: converter.lines });
   } catch (error) {

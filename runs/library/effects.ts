@@ -238,8 +238,11 @@ const LOOPBACK = /^https?:\/\/(127\.0\.0\.1|localhost|\[::1\])(:\d+)?(\/|$)/;
 const remoteIn = ({ services }: Reach) =>
   services.find(({ upstream }) => upstream !== undefined && !LOOPBACK.test(upstream));
 
-/** Whether the program is contained. Wherever something real could be reached, the user must say that it is a sandbox. */
-export function containment({ contain, yesSandbox }: Containment, spec: Reach): boolean {
+/**
+ * Whether the program is contained. Wherever something real could be reached, the user must say that it is a sandbox. That does not
+ * help a system with a `needForOwnHosts`.
+ */
+export function containment({ contain, yesSandbox }: Containment, spec: Reach, needForOwnHosts?: string): boolean {
   const running = spec.server?.url;
   const remote = remoteIn(spec);
   const why =
@@ -249,6 +252,11 @@ export function containment({ contain, yesSandbox }: Containment, spec: Reach): 
         : EFFECTS.whyNotContained()
       : 'the server is running already';
   if (contain === true && why !== null) throw usageError(`--contain: ${why}`);
+  if (why !== null && contain !== false && needForOwnHosts !== undefined)
+    throw usageError(
+      `each service needs a host of its own, and the harness cannot make one: ${why}.`,
+      `Or let the services share one host, with --yes-sandbox. But ${needForOwnHosts}.`,
+    );
   if (yesSandbox === true) return why === null;
   if (remote !== undefined)
     throw usageError(
@@ -257,7 +265,7 @@ export function containment({ contain, yesSandbox }: Containment, spec: Reach): 
     );
   if (why === null) return true;
   throw usageError(
-    `the program cannot be contained: ${why}. So a client that ignores the base URL and the proxy variables reaches the real provider, with any key that it finds in a file.`,
+    `the program cannot be contained: ${why}. Without containment, a client that ignores the base URL and the proxy variables reaches the real provider, with any key that it finds in a file.`,
     'Say --yes-sandbox if nothing that it can reach is a production system.',
   );
 }
@@ -273,7 +281,7 @@ function planOf(target: string, digest: string | null, spec: EffectsSpec, option
   const only = schedule === undefined ? null : (isFolder(schedule) ? filesOf(schedule) : [schedule]).map(failureFrom);
   const saved = only !== null || corpus === undefined ? [] : filesOf(corpus).map(failureFrom);
   const samples = depth < 3 ? 0 : integerFrom('--runs', runs ?? SAMPLES, 1, 1_000_000);
-  const isContained = containment(options, spec);
+  const isContained = containment(options, spec, EFFECTS.needForOwnHosts(spec));
   const powerLoss = options.powerLoss === true || only?.some((each) => each.options !== undefined) === true;
   return {
     role: EFFECTS.name,

@@ -11,6 +11,7 @@ import { CannotStart, type Target } from '../../harness/process/targets/target.t
 import type { Role } from '../../harness/role.ts';
 import { targetNamed, withServer, withSharedState } from '../../harness/runner/named-target.ts';
 import { ignoredOptions } from '../../harness/runner/role-options.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { EXIT } from '../exit.ts';
@@ -125,6 +126,12 @@ export function concealed(error: unknown, conceal: Conceal): Error {
     const problems = error.problems.map((each) => ({ ...each, reason: conceal.quoted(each.reason) }));
     return new InputError(conceal.quoted(error.source), problems, error.exitCode);
   }
+  if (error instanceof CouldNotRun && error.fault !== 'harness')
+    return new InputError(
+      '',
+      [{ pointer: '', reason: conceal.quoted(error.message), remedy: '' }],
+      EXIT.targetUnusable,
+    );
   const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
   return Object.assign(new Error(), conceal({ name, message, stack }));
 }

@@ -88,7 +88,7 @@ describe('finality learn', () => {
       },
       seats: { at: 'seats', same: 'order', do: 'POST /seats', undo: 'POST /releases' },
     });
-    expect(draft).toMatchObject({ version: 2, clock: '2d' });
+    expect(draft).toMatchObject({ version: 3, clock: '2d' });
     expect(draft.guessed).toContain('seats: POST /seats is its do, POST /releases is its undo');
     written('shop.effects.json', JSON.stringify({ ...draft, ...only('refused') }));
     expect(test()).toMatchObject({ code: 0, out: expect.stringContaining('"guessed"') });

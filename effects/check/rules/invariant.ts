@@ -79,12 +79,14 @@ function readingsOfSum({ name }: Invariant, history: History) {
 function violationOfSum(sum: Invariant, history: History): RuleViolation | undefined {
   const { first, last } = readingsOfSum(sum, history) ?? {};
   if (first === undefined || last === undefined || isBalanced(first, last)) return undefined;
-  const terms = movesOf(first, last).map(({ text, from, to }) =>
+  const moves = movesOf(first, last);
+  const terms = moves.map(({ text, from, to }) =>
     from === to ? `${text} stayed ${to}` : `${text} went from ${from} to ${to}`,
   );
   return {
     name: sum.name,
     text: `the sum ${sum.name} began as ${first.value}, and ended as ${last.value}`,
+    movedAt: moves.flatMap(({ at = [], from, to }) => (from === to ? [] : at)),
     seen: { code: 'invariant/sum', facts: { terms: terms.join('; ') } },
   };
 }

@@ -8,8 +8,9 @@ import { type ComposeService, pairsOf } from './schema.ts';
 import { wordsOf } from './words.ts';
 
 export interface Container {
-  /** Its name in the Compose file. */
   readonly name: string;
+  /** Its further host names, which `withHostNames` adds. */
+  readonly aliases: readonly string[];
   readonly written: ComposeService;
   /** The image that it runs, or that its own is built on. */
   readonly image: string;
@@ -48,6 +49,7 @@ export function containerOf(
   const copies = stage && context ? copiesOf(stage, context, project.files) : [];
   return {
     name,
+    aliases: [],
     written,
     image,
     sort: sortOf(image),
@@ -70,8 +72,9 @@ function stageOf(name: string, build: Build, context: string, { files, folder, g
   return stage;
 }
 
-/** The names of the services that it waits for or is linked to. */
-export function dependenciesOf({ depends_on: dependencies, links }: ComposeService): readonly string[] {
+/** It waits for the other one, or is linked to it. */
+export function dependsOn({ written: { depends_on: dependencies, links } }: Container, other: Container): boolean {
   const awaited = Array.isArray(dependencies) ? dependencies : Object.keys(dependencies ?? {});
-  return [...awaited, ...(links ?? []).map((link) => link.replace(/:.*/, ''))];
+  const names = [...awaited, ...(links ?? []).map((link) => link.replace(/:.*/, ''))];
+  return names.some((name) => name === other.name || other.aliases.includes(name));
 }

@@ -16,15 +16,19 @@ export interface EnvFile {
 }
 
 const NAME = String.raw`(?:export[ \t]+)?(?<name>[\w.-]+)[ \t]*`;
-const VALUE = String.raw`'(?<single>[^']*)'.*|"(?<double>(?:\\[^]|[^"\\])*)".*|(?<bare>.*)`;
-const LINE = new RegExp(String.raw`^[ \t]*(?:${NAME}(?:[=:][ \t]*(?:${VALUE}))?|#.*|(?<bad>.+))?$`, 'gm');
+const VALUE = String.raw`'(?<single>(?:\\[^]|[^'\\])*)'.*|"(?<double>(?:\\[^]|[^"\\])*)".*|(?<bare>.*)`;
+const lineWith = (value: string): RegExp =>
+  new RegExp(String.raw`^[ \t]*(?:${NAME}(?:${value})?|#.*|(?<bad>.+))?$`, 'gm');
+const LINE = lineWith(String.raw`[=:][ \t]*(?:${VALUE})`);
+const RAW_LINE = lineWith('=(?<raw>.*)');
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $: '$$' };
 
-export function readEnvFile(written: string): EnvFile {
+/** In the format `raw`, quotes and dollars are a part of the value. */
+export function readEnvFile(written: string, format?: string): EnvFile {
   const text = written.replace(/\r\n?/g, '\n');
   const entries: EnvEntry[] = [];
   const badLines: number[] = [];
-  for (const { groups = {}, index } of text.matchAll(LINE)) {
+  for (const { groups = {}, index } of text.matchAll(format === 'raw' ? RAW_LINE : LINE)) {
     if (groups.bad !== undefined) badLines.push(text.slice(0, index).split('\n').length);
     if (groups.name !== undefined) entries.push({ name: groups.name, template: templateOf(groups) });
   }
@@ -32,8 +36,9 @@ export function readEnvFile(written: string): EnvFile {
 }
 
 /** A name without a value takes that of the environment. */
-function templateOf({ name, single, double, bare }: Readonly<Record<string, string | undefined>>): string {
-  if (single !== undefined) return single.split('$').join('$$');
+function templateOf({ name, raw, single, double, bare }: Readonly<Record<string, string | undefined>>): string {
+  const literal = raw ?? single?.replaceAll("\\'", "'");
+  if (literal !== undefined) return literal.split('$').join('$$');
   if (double !== undefined) return double.replace(/\\([nrt$"\\])/g, (_, letter: string) => ESCAPES[letter] ?? letter);
   return bare?.replace(/(?:^|[ \t])#[ \t].*|[ \t]#.*/, '').trim() ?? `\${${name}}`;
 }

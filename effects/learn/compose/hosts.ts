@@ -1,8 +1,9 @@
-/** In Compose a service has many host names. In an effects file it has one, so the others are replaced where they are used. */
+/** The host names of a service, and where a text has one. */
 import { name as nameSchema } from '../../file/parts.ts';
+import { hostName } from '../../file/system-schema.ts';
 import { RESERVED } from '../../reader/system-checks.ts';
 import type { Container } from './container.ts';
-import { mapValues, type Project } from './project.ts';
+import type { Project } from './project.ts';
 
 const LONGEST_STEM = 28;
 
@@ -20,8 +21,13 @@ function patternOf(host: string): RegExp {
 export const namesHost = (text: string, host: string, variable = ''): boolean =>
   (text === host && HOST_VARIABLE.test(variable)) || patternOf(host).test(text);
 
-export const callsHost = ({ env, words }: Container, host: string): boolean =>
-  namesHost(words.join(' '), host) || Object.entries(env).some(([name, value]) => namesHost(value, host, name));
+export const hostsOf = ({ name, aliases }: Container): readonly string[] => [name, ...aliases];
+
+export const callsHost = ({ env, words }: Container, callee: Container): boolean =>
+  hostsOf(callee).some(
+    (host) =>
+      namesHost(words.join(' '), host) || Object.entries(env).some(([name, value]) => namesHost(value, host, name)),
+  );
 
 /** The ports that follow a host name in a text. */
 export const portsAfter = (text: string, host: string): readonly number[] =>
@@ -30,57 +36,31 @@ export const portsAfter = (text: string, host: string): readonly number[] =>
     return port === undefined ? [] : Number(port);
   });
 
-export class HostNames {
-  /** The name in the draft, by each host name of the Compose file. */
-  private readonly byHost = new Map<string, string>();
-
-  constructor(containers: readonly Container[], { guess }: Project) {
-    const isValid = (name: string) => nameSchema.safeParse(name).success;
-    const taken = new Set(RESERVED.map((name) => name.toLowerCase()));
-    const isFree = (name: string) => isValid(name) && !taken.has(name.toLowerCase());
-    const keep = (host: string, name: string) => {
-      this.byHost.set(host, name);
-      taken.add(name.toLowerCase());
-    };
-    for (const { name } of containers) if (isFree(name)) keep(name, name);
-    for (const container of containers.filter(({ name }) => !this.byHost.has(name))) {
-      const name = aliasesOf(container, containers).find(isFree) ?? freeNameLike(container.name, isFree);
-      keep(container.name, name);
-      guess(
-        `${name}: an effects file does not allow its name "${container.name}", so it was renamed, also in variables and commands. Change that host name where your code has it.`,
-      );
-    }
-    for (const container of containers) {
-      const name = this.of(container.name);
-      const aliases = aliasesOf(container, containers).filter((alias) => alias !== name && !this.byHost.has(alias));
-      for (const alias of aliases) this.byHost.set(alias, name);
-      if (aliases.length > 0)
-        guess(
-          `${name}: it is no longer reached as ${aliases.join(' or ')}, so variables and commands now say ${name}. If your code has such a host name, give that name to the service.`,
-        );
-    }
-  }
-
-  of(host: string): string {
-    return this.byHost.get(host) ?? host;
-  }
-
-  /** The host names that have changed, each with its new name. */
-  get changes(): readonly (readonly [host: string, name: string])[] {
-    return [...this.byHost].filter(([host, name]) => host !== name);
-  }
-
-  /** The container, with the names of the draft in its variables and its command. */
-  renamed(container: Container): Container {
-    const inText = (text: string, variable: string): string => {
-      if (HOST_VARIABLE.test(variable) && this.byHost.has(text)) return this.of(text);
-      return this.changes.reduce((now, [host, name]) => now.replace(patternOf(host), name), text);
-    };
-    const { name, env, words } = container;
-    const variableAt = (index: number) => (words[index - 1] ?? '').replace(/^-h$/, 'host');
-    const renamedWords = words.map((word, index) => inText(word, variableAt(index)));
-    return { ...container, name: this.of(name), env: mapValues(env, inText), words: renamedWords };
-  }
+/** Gives each container its aliases. A name that an effects file does not allow, such as `wallet.api`, becomes one of them. */
+export function withHostNames(containers: readonly Container[], { guess }: Project): readonly Container[] {
+  const isAllowed = (name: string) => nameSchema.safeParse(name).success && !RESERVED.includes(name.toLowerCase());
+  /** A host name has no case, and belongs to the first container that has it. */
+  const owners = new Map<string, Container>();
+  const claim = (host: string, container: Container): boolean => {
+    if (!owners.has(host.toLowerCase())) owners.set(host.toLowerCase(), container);
+    return owners.get(host.toLowerCase()) === container;
+  };
+  for (const container of containers) claim(container.name, container);
+  return containers.map((container) => {
+    const isFree = (name: string) => isAllowed(name) && claim(name, container);
+    const name = isFree(container.name) ? container.name : freeNameLike(container.name, isFree);
+    const hosts = new Map(
+      [container.name, ...aliasesOf(container, containers)].map((host) => [host.toLowerCase(), host]),
+    );
+    hosts.delete(name.toLowerCase());
+    const aliases = [...hosts.values()].filter((host) => {
+      const isUsable = hostName.safeParse(host).success && !/^localhost$/i.test(host) && claim(host, container);
+      if (!isUsable)
+        guess(`${name}: the host name "${host}" is taken or not valid. Let the others call it as ${name}.`);
+      return isUsable;
+    });
+    return { ...container, name, aliases };
+  });
 }
 
 function aliasesOf({ name, written }: Container, all: readonly Container[]): readonly string[] {
@@ -92,7 +72,7 @@ function aliasesOf({ name, written }: Container, all: readonly Container[]): rea
     ...networks.flatMap((network) => network?.aliases ?? []),
     ...links.map(([target, alias]) => (target === name ? alias : undefined)),
   ];
-  return [...new Set(aliases.flatMap((alias) => alias || []))];
+  return aliases.flatMap((alias) => alias || []);
 }
 
 function freeNameLike(refused: string, isFree: (name: string) => boolean): string {

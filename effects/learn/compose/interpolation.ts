@@ -9,6 +9,8 @@ export interface Piece {
 
 export type Lookup = (name: string) => string | undefined;
 
+/** A reference with deeper defaults is taken as plain text. */
+const MAX_NESTING = 32;
 const REFERENCE = /\$(?:\$|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-+?]|(?=\})))/;
 
 export function piecesOf(template: string, lookup: Lookup): readonly Piece[] {
@@ -41,6 +43,7 @@ function closingBraceIn(text: string): number {
   for (const { 0: brace, index } of text.matchAll(/[{}]/g)) {
     depth += brace === '{' ? 1 : -1;
     if (depth === 0) return index;
+    if (depth > MAX_NESTING) break;
   }
   return -1;
 }

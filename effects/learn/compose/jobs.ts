@@ -3,8 +3,8 @@ import { relative } from 'node:path';
 import { shellWord } from '../../../io/launch/shell.ts';
 import { INSTALLED_KINDS } from '../../file/system-schema.ts';
 import { commandOf } from './command.ts';
-import { type Container, dependenciesOf } from './container.ts';
-import { callsHost, type HostNames, namesHost } from './hosts.ts';
+import { type Container, dependsOn } from './container.ts';
+import { callsHost, hostsOf, namesHost } from './hosts.ts';
 import type { Project } from './project.ts';
 
 const JOB_NAME = /(?:^|[-_.])(?:migrat(?:e|ions?|or)|flyway|liquibase|seed(?:er)?|init|setup)(?:$|[-_.])/i;
@@ -22,10 +22,11 @@ const PARTS: Readonly<Record<string, string>> = {
 };
 
 /** It is asked only of containers that are no installed servers. So one with a server's image runs a client, such as `psql`. */
-export function isJob({ name, written, sort }: Container, all: readonly Container[], hosts: HostNames): boolean {
+export function isJob(container: Container, all: readonly Container[]): boolean {
+  const { name, written, sort } = container;
   const isAwaited = all.some(({ written: { depends_on: dependencies } }) =>
     Object.entries(Array.isArray(dependencies) ? {} : (dependencies ?? {})).some(
-      ([each, wait]) => hosts.of(each) === name && wait?.condition === 'service_completed_successfully',
+      ([each, wait]) => hostsOf(container).includes(each) && wait?.condition === 'service_completed_successfully',
     ),
   );
   const isClientOfServer = INSTALLED_KINDS.some((kind) => kind === sort);
@@ -37,16 +38,9 @@ export interface SetupStep {
   readonly run: string;
 }
 
-/** `databases`: their names in the draft. */
-export function setupStepOf(
-  job: Container,
-  databases: readonly string[],
-  hosts: HostNames,
-  project: Project,
-): SetupStep | undefined {
-  const called = databases.filter((name) => callsHost(job, name));
-  const awaited = dependenciesOf(job.written).map((name) => hosts.of(name));
-  const [database, ...others] = called.length > 0 ? called : databases.filter((name) => awaited.includes(name));
+export function setupStepOf(job: Container, databases: readonly Container[], project: Project): SetupStep | undefined {
+  const called = databases.filter((each) => callsHost(job, each));
+  const [database, ...others] = called.length > 0 ? called : databases.filter((each) => dependsOn(job, each));
   const { run, cwd, env } = commandOf(job, project);
   if (run === undefined || database === undefined || others.length > 0) {
     project.guess(
@@ -55,7 +49,7 @@ export function setupStepOf(
     return undefined;
   }
   project.guess(
-    `${job.name}: it seems to run once, so it is in the "setup" of ${database}. Check that it takes its address and login from the placeholders there.`,
+    `${job.name}: it seems to run once, so it is in the "setup" of ${database.name}. Check that it takes its address and login from the placeholders there.`,
   );
   const assignments = Object.entries(env).map(
     ([name, value]) => `${name}=${shellWord(valueFor(name, value, database))}`,
@@ -65,18 +59,20 @@ export function setupStepOf(
     ...(assignments.length > 0 ? [`export ${assignments.join(' ')}`] : []),
     withUrls(run, database),
   ];
-  return { database, run: `(${steps.join(' && ')})` };
+  return { database: database.name, run: `(${steps.join(' && ')})` };
 }
 
 /** While `setup` runs, the database has another address, name and login than the services use. */
-function valueFor(variable: string, value: string, database: string): string {
-  if (value === database && namesHost(value, database, variable)) return `{${database}.host}`;
+function valueFor(variable: string, value: string, database: Container): string {
+  if (hostsOf(database).includes(value) && namesHost(value, value, variable)) return `{${database.name}.host}`;
   const part = PARTS[OF_DATABASE.exec(variable)?.[1] ?? ''];
-  return part === undefined ? withUrls(value, database) : `{${database}.${part}}`;
+  return part === undefined ? withUrls(value, database) : `{${database.name}.${part}}`;
 }
 
-function withUrls(text: string, database: string): string {
-  const url = new RegExp(String.raw`://([^\s/]*@)?${database}(?::\d+)?(?:/[\w-]*)?(?![\w.:-])`, 'g');
+function withUrls(text: string, container: Container): string {
+  const database = container.name;
+  const host = hostsOf(container).join('|').replaceAll('.', '\\.');
+  const url = new RegExp(String.raw`://([^\s/]*@)?(?:${host})(?::\d+)?(?:/[\w-]*)?(?![\w.:-])`, 'g');
   const login = `{${database}.user}:{${database}.password}@`;
   const address = `{${database}.host}:{${database}.port}/{${database}.name}`;
   return text.replace(url, (_, oldLogin?: string) => `://${oldLogin === undefined ? '' : login}${address}`);

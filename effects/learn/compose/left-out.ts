@@ -4,15 +4,13 @@ import { sortOf } from './images.ts';
 import type { Project } from './project.ts';
 import { type ComposeFile, type ComposeService, serviceSchema } from './schema.ts';
 
-const READ_FIELDS = Object.keys(serviceSchema.shape);
+const READ_FIELDS = [...Object.keys(serviceSchema.shape), 'extends'];
 /** These say how Docker looks after a container, and change nothing that the service does. */
 const DOCKER_FIELDS =
-  /^(?:x-.*|restart|healthcheck|logging|labels|platform|pull_policy|tty|stdin_open|init|develop|stop_\w+|mem_\w+|cpu\w+|shm_size|ulimits|cap_\w+|security_opt|read_only|user)$/;
-const TOP_FIELDS = /^(?:x-.*|version|name|services|networks|volumes|secrets|configs)$/;
+  /^(?:x-.*|restart|logging|labels|platform|pull_policy|tty|stdin_open|init|develop|stop_\w+|mem_\w+|cpu\w+|shm_size|ulimits|cap_\w+|security_opt|read_only|user)$/;
+const TOP_FIELDS = /^(?:x-.*|version|name|include|services|networks|volumes|secrets|configs)$/;
 
 const ADVICE = new Map([
-  ['extends', 'Draft from the output of "docker compose config --no-interpolate", which has it written out.'],
-  ['include', 'Draft from the output of "docker compose config --no-interpolate", which has it written out.'],
   ['secrets', 'Give the service its secrets through "passEnv".'],
   ['configs', 'Give the service the paths of these files in your project.'],
   ['network_mode', 'Each service has a host of its own here, so let it call the others by their names.'],
@@ -25,17 +23,25 @@ function lineAbout(field: string): string {
   return `"${field}" was left out. ${ADVICE.get(field) ?? advice}`;
 }
 
-function whyLeftOut({ image, build, profiles, deploy, scale }: ComposeService): string | undefined {
+function whyLeftOut(
+  { image, build, profiles, deploy, scale }: ComposeService,
+  activeProfiles: readonly string[],
+): string | undefined {
   if (!build && sortOf(image ?? '') === 'tool') return `${image} only watches or manages other services`;
-  if (profiles?.length) return `Compose starts it only with the profile ${profiles.join(' or ')}`;
+  const isActive = (profile: string) => activeProfiles.includes(profile) || activeProfiles.includes('*');
+  if (profiles?.length && !profiles.some(isActive)) return `COMPOSE_PROFILES does not have ${profiles.join(' or ')}`;
   return String(deploy?.replicas ?? scale) === '0' ? 'it has no replica' : undefined;
 }
 
-export function keptServicesOf(file: ComposeFile, { guess }: Project): readonly (readonly [string, ComposeService])[] {
+export function keptServicesOf(
+  file: ComposeFile,
+  activeProfiles: readonly string[],
+  { guess }: Project,
+): readonly (readonly [string, ComposeService])[] {
   for (const field of Object.keys(file)) if (!TOP_FIELDS.test(field)) guess(lineAbout(field));
   const ofDocker = new Set<string>();
   const kept = Object.entries(file.services).filter(([name, service]) => {
-    const why = whyLeftOut(service);
+    const why = whyLeftOut(service, activeProfiles);
     if (why !== undefined) guess(`${name}: it was left out, since ${why}. Add it if a transaction needs it.`);
     return why === undefined;
   });

@@ -55,8 +55,14 @@ export function withoutSecrets(
   const services = mapValues(drafted, (service) => {
     const variables = Object.entries(service.env ?? {}).map(([name, value]) => [name, clean(value) ?? ''] as const);
     const own = variables.filter(([name, value]) => value !== `{env.${name}}`);
-    const { run, cwd, password, setup } = service;
-    const texts = { run: clean(run), cwd: clean(cwd), password: clean(password), setup: clean(setup) };
+    const { run, cwd, password, setup, ready } = service;
+    const texts = {
+      run: clean(run),
+      cwd: clean(cwd),
+      password: clean(password),
+      setup: clean(setup),
+      ready: clean(ready),
+    };
     return { ...service, ...texts, env: own.length > 0 ? Object.fromEntries(own) : undefined };
   });
   if (madeUp.size > 0)
@@ -81,7 +87,9 @@ function loginsOf(
 ): ReadonlySet<string> {
   const servers = containers.filter((container) => kindOf(container) !== undefined);
   const passwordNames = servers.flatMap((server) => PASSWORD_NAMES[kindOf(server) ?? 'postgres']);
-  const hosts = Object.keys(drafted).filter((name) => drafted[name]?.kind !== undefined);
+  const hosts = Object.entries(drafted).flatMap(([name, { kind, aliases = [] }]) =>
+    kind === undefined ? [] : [name, ...aliases],
+  );
   /** A server may get a whole `env_file`, with the keys of providers. */
   const ofServers = servers.flatMap(({ words }) => words);
   const variables = [...servers, ...Object.values(drafted)].flatMap(({ env = {} }) => Object.entries(env));

@@ -10,15 +10,28 @@ export interface Mount {
   readonly onHost: string;
 }
 
-/** A named volume has no files of the project. */
-export function volumesOf({ volumes }: ComposeService, folder: string): readonly Mount[] {
+interface Volume {
+  readonly source: string;
+  readonly target: string;
+  /** Its source is a path. Otherwise it is a name, and the volume has no files of the project. */
+  readonly isBound: boolean;
+}
+
+function volumesIn({ volumes }: ComposeService): readonly Volume[] {
   return (volumes ?? []).flatMap((volume) => {
     const [source = '', target] = typeof volume === 'string' ? volume.split(':') : [volume.source, volume.target];
     const isBound = /^[./]/.test(source) || (typeof volume !== 'string' && volume.type === 'bind');
-    if (target === undefined || !isBound) return [];
-    return { inContainer: posix.resolve('/', target), onHost: resolve(folder, source) };
+    return target === undefined || source === '' ? [] : { source, target, isBound };
   });
 }
+
+export const namedVolumesOf = (service: ComposeService): readonly Volume[] =>
+  volumesIn(service).filter(({ isBound }) => !isBound);
+
+export const volumesOf = (service: ComposeService, folder: string): readonly Mount[] =>
+  volumesIn(service)
+    .filter(({ isBound }) => isBound)
+    .map(({ source, target }) => ({ inContainer: posix.resolve('/', target), onHost: resolve(folder, source) }));
 
 export function copiesOf(stage: Stage, context: string, files: Files): readonly Mount[] {
   return stage.copies.flatMap(({ source, target, from }) => {

@@ -5,10 +5,9 @@
 import { relative } from 'node:path';
 import { shellWord } from '../../../io/launch/shell.ts';
 import type { Container } from './container.ts';
-import { type HostNames, namesHost } from './hosts.ts';
 import { filesIn, hostPathOf } from './mounts.ts';
 import { portIn } from './ports.ts';
-import type { DraftedService, Project } from './project.ts';
+import { type DraftedService, type Project, unlessEmpty } from './project.ts';
 
 export interface Configuration {
   readonly paths: readonly string[];
@@ -38,16 +37,11 @@ export function configurationOf({ sort, mounts }: Container, { files }: Project)
 export function nginxService(
   { name }: Container,
   { paths, isPart, text }: Configuration,
-  hosts: HostNames,
   { here, guess }: Project,
 ): DraftedService {
-  const renamings = hosts.changes
-    .filter(([host]) => /^[\w.-]+$/.test(host) && namesHost(text, host))
-    .map(([host, to]) => String.raw`s#(//|server\s+)${host}([:/; ])#\1${to}\2#g`);
   const edits = [
     String.raw`s/(^|[;{[:space:]])(${REMOVED});/\1/g`,
     String.raw`s/(^|\s)http\s*\{/& access_log off; ${TEMPORARY_FOLDERS.join(' ')}/`,
-    ...renamings,
   ];
   const sed = `sed -E ${edits.map((edit) => `-e ${shellWord(edit)}`).join(' ')}`;
   const sources = paths.map((path) => shellWord(relative(here, path))).join(' ');
@@ -57,6 +51,7 @@ export function nginxService(
   const foreign = text.match(/(?<![\w$])(?:include(?![^;]*mime\.types)|resolver|ssl_certificate|root)\s[^;{]*;/g) ?? [];
   if (foreign.length > 0)
     guess(`${name}: its configuration needs the container for "${foreign.join(' ')}". Remove or correct that.`);
-  const port = portIn(/\blisten\s+(?:[\d.*]+:)?(\d+)\s*(?:default_server\s*)?;/.exec(text)?.[1]) ?? 80;
-  return { run: `${copy} > {dir}/nginx.conf && ${start}`, port, faults: false };
+  const listened = [...text.matchAll(/\blisten\s+(?:[\d.*]+:)?(\d+)\s*(?:default_server\s*)?;/g)];
+  const [port = 80, ...ports] = new Set(listened.flatMap(([, number]) => portIn(number) ?? []));
+  return { run: `${copy} > {dir}/nginx.conf && ${start}`, port, ports: unlessEmpty(ports), faults: false };
 }

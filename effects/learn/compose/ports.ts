@@ -1,6 +1,6 @@
-/** The one port at which a service takes requests. */
+/** The ports at which a service takes requests. */
 import type { Container } from './container.ts';
-import { portsAfter } from './hosts.ts';
+import { hostsOf, portsAfter } from './hosts.ts';
 import type { Project } from './project.ts';
 import type { ComposeService } from './schema.ts';
 
@@ -28,23 +28,39 @@ function targetOf(mapping: Mapping): string {
   return String(mapping).split(':').at(-1) ?? '';
 }
 
+const publishedOf = (mapping: Mapping): number | undefined =>
+  portIn(typeof mapping === 'object' ? mapping.published : String(mapping).split(':').at(-2));
+
 /** It can be reached from outside at a fixed port. */
 export const isPublished = ({ ports }: ComposeService): boolean =>
-  (ports ?? []).some((each) => (typeof each === 'object' ? each.published !== undefined : /\d:\d/.test(String(each))));
+  (ports ?? []).some((each) => publishedOf(each) !== undefined);
 
-/** `callers`: the variables, commands and configurations of the other services, which may name its port. */
-export function portOf(container: Container, callers: string, { guess }: Project): number | undefined {
+/** The port of the container to which this port of the machine leads. */
+export function portPublishedAs(port: number, { ports }: ComposeService): number | undefined {
+  const mapping = ports?.find((each) => publishedOf(each) === port);
+  return mapping === undefined ? undefined : portIn(targetOf(mapping));
+}
+
+/**
+ * The first is the one for clients. `callers`: the variables, commands and configurations of the other services, which may name a
+ * port of it.
+ */
+export function portsOf(container: Container, callers: string, { guess }: Project): readonly number[] {
   const { name, written, words, env, exposed } = container;
   const command = words.join(' ');
-  const listed = [...(written.ports ?? []).map(targetOf), ...(written.expose ?? [])];
+  const published = (written.ports ?? []).map(targetOf);
+  const listed = [...published, ...(written.expose ?? [])];
   for (const text of listed.filter((each) => portIn(each) === undefined))
     guess(`${name}: "${text}" is no TCP port, and was left out. Check "port".`);
   const portsIn = (texts: readonly (string | number | undefined)[]) => texts.flatMap((text) => portIn(text) ?? []);
-  const stated = portsIn([LISTENS_AT.exec(command)?.[1], ...portsAfter(callers, name), ...listed]);
-  const [port, ...others] = [...new Set(stated)].filter((each) => !DEBUG_PORTS.includes(each) || stated.length === 1);
-  if (others.length > 0)
-    guess(`${name}: a service has one port, so ${port} was taken, and not ${others.join(' or ')}. Check "port".`);
-  if (port !== undefined) return port;
+  const called = hostsOf(container).flatMap((host) => portsAfter(callers, host));
+  const stated = portsIn([LISTENS_AT.exec(command)?.[1], ...published, ...called, ...listed]);
+  const ports = [...new Set(stated)].filter(
+    (each) => !DEBUG_PORTS.includes(each) || called.includes(each) || stated.length === 1,
+  );
+  if (ports.length > 1)
+    guess(`${name}: your requests go to its "port", ${ports[0]}. If they belong to one of its "ports", swap the two.`);
+  if (ports.length > 0) return ports;
 
   /** A worker often shares its image and its variables with a server. */
   const isWorker = WORKER.test(`${name} ${command}`);
@@ -55,5 +71,5 @@ export function portOf(container: Container, callers: string, { guess }: Project
       `${name}: port ${likely} is from PORT, EXPOSE or the server's default. Remove it if the service does not listen.`,
     );
   else guess(`${name}: no port is known, so it is a worker. Add "port" if it takes requests.`);
-  return likely;
+  return portsIn([likely]);
 }

@@ -27,6 +27,9 @@ export interface DraftedService {
   readonly run?: string | undefined;
   readonly cwd?: string | undefined;
   readonly port?: number | undefined;
+  readonly ports?: readonly number[] | undefined;
+  readonly aliases?: readonly string[] | undefined;
+  readonly ready?: string | undefined;
   readonly replicas?: number | undefined;
   readonly faults?: boolean | undefined;
   readonly password?: string | undefined;
@@ -38,3 +41,6 @@ export const mapValues = <From, To>(
   record: Readonly<Record<string, From>>,
   change: (value: From, name: string) => To,
 ): Record<string, To> => Object.fromEntries(Object.entries(record).map(([name, value]) => [name, change(value, name)]));
+
+export const unlessEmpty = <Item>(list: readonly Item[]): readonly Item[] | undefined =>
+  list.length > 0 ? list : undefined;

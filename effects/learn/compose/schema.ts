@@ -30,7 +30,10 @@ const volume = either(
   [z.string(), z.looseObject({ type: z.string().optional(), source: z.string().optional(), target: z.string() })],
   'a volume such as "./app:/app", or a mapping with "target"',
 );
-const envFile = z.union([z.string(), z.looseObject({ path: z.string() })]);
+const envFile = z.union([
+  z.string(),
+  z.looseObject({ path: z.string(), required: scalar.optional(), format: z.string().optional() }),
+]);
 const dependencies = z.record(z.string(), z.looseObject({ condition: z.string().optional() }).nullable());
 const networks = z.record(z.string(), z.looseObject({ aliases: strings.optional() }).nullable());
 
@@ -52,6 +55,7 @@ export const serviceSchema = z.looseObject({
   hostname: z.string().nullish(),
   links: strings.nullish(),
   networks: either([strings, networks], 'a list or a mapping of networks').nullish(),
+  healthcheck: z.looseObject({ test: command, disable: scalar.optional() }).nullish(),
   profiles: strings.nullish(),
 });
 
@@ -63,6 +67,7 @@ export const composeSchema = z.looseObject({
 });
 
 export type ComposeService = z.infer<typeof serviceSchema>;
+export type EnvFileField = Exclude<z.infer<typeof envFile>, string>;
 export type ComposeFile = z.infer<typeof composeSchema>;
 
 /** Compose takes variables as a mapping or as a list. A name without a value has `undefined`. */

@@ -1,29 +1,30 @@
 /** From the containers of a Compose file to the services of a draft. */
 import { relative } from 'node:path';
 import { commandOf } from './command.ts';
-import { type Container, dependenciesOf } from './container.ts';
-import { callsHost, HostNames, namesHost } from './hosts.ts';
+import { type Container, dependsOn } from './container.ts';
+import { noteCallsToMachine, noteVolumes, readyOf } from './differences.ts';
+import { callsHost, hostsOf, namesHost, withHostNames } from './hosts.ts';
 import { installedService, isDatabase, kindOf } from './installed.ts';
 import { isJob, setupStepOf } from './jobs.ts';
 import { configurationOf, nginxService } from './nginx.ts';
-import { isPublished, portOf } from './ports.ts';
-import type { DraftedService, Project } from './project.ts';
+import { isPublished, portsOf } from './ports.ts';
+import { type DraftedService, type Project, unlessEmpty } from './project.ts';
 
 /** A retry or a concurrent request goes to the next replica, so a third shows nothing new. */
 const ENOUGH_REPLICAS = 2;
 
 interface System {
   readonly containers: readonly Container[];
-  readonly hosts: HostNames;
   readonly project: Project;
 }
 
 export function servicesOf(written: readonly Container[], project: Project): Record<string, DraftedService> {
-  const hosts = new HostNames(written, project);
-  const containers = written.map((container) => hosts.renamed(container));
-  const system = { containers, hosts, project };
+  const containers = withHostNames(written, project);
+  const system = { containers, project };
   const others = containers.filter((container) => kindOf(container) === undefined);
-  const jobs = others.filter((container) => isJob(container, containers, hosts));
+  noteVolumes(others, project);
+  for (const container of others) noteCallsToMachine(container, containers, project);
+  const jobs = others.filter((container) => isJob(container, containers));
   const own = others
     .filter((container) => !jobs.includes(container))
     .map((container) => ({ container, service: ownService(container, system) }))
@@ -35,8 +36,8 @@ export function servicesOf(written: readonly Container[], project: Project): Rec
       `${front.container.name}: it is first, so it gets the requests without "at". Move another up if not.`,
     );
 
-  const databases = containers.filter((container) => isDatabase(kindOf(container))).map(({ name }) => name);
-  const steps = jobs.flatMap((job) => setupStepOf(job, databases, hosts, project) ?? []);
+  const databases = containers.filter((container) => isDatabase(kindOf(container)));
+  const steps = jobs.flatMap((job) => setupStepOf(job, databases, project) ?? []);
   const installed = containers.flatMap((container) => {
     const kind = kindOf(container);
     if (kind === undefined) return [];
@@ -45,14 +46,19 @@ export function servicesOf(written: readonly Container[], project: Project): Rec
     const setup = [service.setup ?? [], ofJobs].flat().join(' && ') || undefined;
     return { container, service: { ...service, setup } };
   });
-  return Object.fromEntries([...own, ...installed].map(({ container, service }) => [container.name, service]));
+  return Object.fromEntries(
+    [...own, ...installed].map(({ container, service }) => [
+      container.name,
+      { ...service, aliases: unlessEmpty(container.aliases) },
+    ]),
+  );
 }
 
 const isGateway = ({ sort }: Container): boolean => sort === 'nginx' || sort === 'proxy';
 
-function ownService(container: Container, { containers, hosts, project }: System): DraftedService {
+function ownService(container: Container, { containers, project }: System): DraftedService {
   const configuration = configurationOf(container, project);
-  if (configuration !== undefined) return nginxService(container, configuration, hosts, project);
+  if (configuration !== undefined) return nginxService(container, configuration, project);
   const { name, written, sort } = container;
   const callers = containers
     .filter((other) => other !== container)
@@ -63,12 +69,15 @@ function ownService(container: Container, { containers, hosts, project }: System
   const count = Number(written.deploy?.replicas ?? written.scale ?? 1);
   if (count > ENOUGH_REPLICAS)
     project.guess(`${name}: it has 2 replicas in place of ${count}. Keep that: two are enough.`);
+  const [port, ...ports] = portsOf(container, callers.join('\n'), project);
   const folder = relative(project.here, cwd);
   return {
     run,
     /** Without `run`, it is `cwd` that tells the service from a mock, so that the reader asks for its command. */
     cwd: folder || (run === undefined ? '.' : undefined),
-    port: portOf(container, callers.join('\n'), project),
+    port,
+    ports: unlessEmpty(ports),
+    ready: readyOf(container, port, project),
     replicas: count > 1 ? ENOUGH_REPLICAS : undefined,
     faults: isGateway(container) ? false : undefined,
     env,
@@ -88,15 +97,19 @@ function adviceWithoutCommand(container: Container): string {
 }
 
 /** The first service gets the requests. That is the published one which no other calls, or else a published gateway. */
-function rankOf(container: Container, { port, run }: DraftedService, { containers, hosts, project }: System): number {
+function rankOf(container: Container, { port, run }: DraftedService, { containers, project }: System): number {
   if (port === undefined || container.sort === 'server') return 0;
-  const { name, written } = container;
   const calls = (other: Container) =>
-    callsHost(other, name) ||
-    dependenciesOf(other.written).some((each) => hosts.of(each) === name) ||
-    namesHost(configurationOf(other, project)?.text ?? '', name);
+    callsHost(other, container) ||
+    dependsOn(other, container) ||
+    hostsOf(container).some((host) => namesHost(configurationOf(other, project)?.text ?? '', host));
   const isCalled = containers.some((other) => other !== container && calls(other));
-  const merits = [isPublished(written), run !== undefined, !isCalled || isGateway(container), isGateway(container)];
+  const merits = [
+    isPublished(container.written),
+    run !== undefined,
+    !isCalled || isGateway(container),
+    isGateway(container),
+  ];
   /** Each merit counts for more than all later ones. */
   return merits.reduce((rank, isMet) => 2 * rank + Number(isMet), 1);
 }

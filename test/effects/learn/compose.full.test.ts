@@ -45,7 +45,7 @@ it.runIf(CAN_CONTAIN)('a draft asks for an action, then for a check, and then fi
   expect(testedWith({ always: moneyBy('order'), ...only('late') })).toEqual([1, expect.stringMatching(/FAIL.*money/)]);
 });
 
-it.runIf(CAN_CONTAIN && HAS_NGINX)('the drafted command starts nginx, which finds a service by its former name', () => {
+it.runIf(CAN_CONTAIN && HAS_NGINX)('the drafted command starts nginx, which finds a service by an alias', () => {
   written('gateway.yml', stringify({ services: { ...SERVICES, gateway: GATEWAY } }));
   written('gateway.effects.yaml', finality(['learn', 'gateway.yml']).out + stringify(ACTIONS));
   expect(flat(finality(['test', 'effects', 'gateway.effects.yaml']).out)).toContain('gateway > shop');

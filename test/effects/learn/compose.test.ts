@@ -1,6 +1,7 @@
 /** Drafts from Compose files. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { seedOr } from '../../search.ts';
 import { attempted, draftOf, objectionsTo, type Surroundings, textOfDraft } from './composed.ts';
 
@@ -166,24 +167,50 @@ it('interpolates as Compose does', () => {
   expect(guessed.join()).toContain('NO is not set');
 });
 
-it('renames a service where it is a host, and nowhere else', () => {
-  const environment = {
-    ORDER_HOST: 'order',
-    TOPIC: 'order',
-    URL: 'http://order:80/order',
-    OLD_URL: 'http://old.order',
-  };
+it('gives a service all its names and ports, and changes no variable', () => {
+  const environment = { ORDER_HOST: 'order', INNER_URL: 'http://old.order:90' };
   const { services } = draftOf({
-    order: { build: '.', ports: ['81:80'] },
-    shop: { build: '.', ports: ['80:80'], links: ['order:old.order'], environment },
+    order: { build: '.', ports: ['81:80'], expose: [91], container_name: 'orders' },
+    client: { build: '.', ports: ['80:80'], links: ['order:old.order'], environment },
   });
-  expect(Object.keys(services)).toEqual(['shop', 'order-service']);
-  expect(services.shop?.env).toEqual({
-    ORDER_HOST: 'order-service',
-    TOPIC: 'order',
-    URL: 'http://order-service:80/order',
-    OLD_URL: 'http://order-service',
+  expect(Object.keys(services)).toEqual(['client-service', 'order']);
+  expect(services).toMatchObject({
+    order: { port: 80, ports: [90, 91], aliases: ['orders', 'old.order'] },
+    'client-service': { aliases: ['client'], env: environment },
   });
+});
+
+it.each([
+  [['CMD', 'curl', '-f', 'http://localhost:81/health'], 'GET /health'],
+  ['wget -qO- 127.0.0.1:81 || exit 1', 'GET /'],
+  ['curl -f http://localhost:82/health', undefined],
+  ['curl -f -H "Key: k" http://localhost:81/health', undefined],
+  [['CMD', './probe'], undefined],
+])('the healthcheck %j becomes %s, or gets a line', (test, ready) => {
+  const { services, guessed } = draftOf({ app: { build: '.', expose: [81], healthcheck: { test } } });
+  expect([services.app?.ready, guessed.join().includes('"ready"')]).toEqual([ready, ready === undefined]);
+});
+
+it('says what to do about a shared volume, a call to the machine, and an empty variable', () => {
+  const environment = { DB_HOST: 'host.docker.internal', DB_PORT: 6000, BUS_URL: '$BUS_URL' };
+  const app = { build: '.', volumes: ['spool:/spool'] };
+  const { guessed } = draftOf(
+    { a: { ...app, environment }, b: app, db: { image: 'postgres', ports: ['6000:5432'] } },
+    { files: { '.env.example': 'BUS_URL=\nMODE=1' } },
+  );
+  for (const line of [/b: the volume spool .*\{a.dir\}/, /DB_HOST .* host db and the port 5432/, /empty: BUS_URL\./])
+    expect(guessed).toContainEqual(expect.stringMatching(line));
+});
+
+it('reads raw and optional files, escaped quotes and long numbers', () => {
+  const compose = `services:
+  app:
+    build: .
+    env_file: [a.env, { path: raw.env, format: raw }, { path: none.env, required: false }]
+    environment: { LONG: 12345678901234567891, DEEP: "${'${A:-'.repeat(5_000)}${'}'.repeat(5_000)}" }`;
+  const draft = textOfDraft(compose, { files: { 'a.env': "A='it\\'s'", 'raw.env': 'B="$A" # c' } });
+  expect(parse(draft).services.app.env).toMatchObject({ A: "it's", B: '"$A" # c', LONG: '12345678901234567891' });
+  expect(draft).not.toContain('none.env');
 });
 
 it.each(['mongo:7', 'confluentinc/cp-kafka', 'traefik:v3', 'nginx', 'shop/ledger'])(
@@ -197,7 +224,7 @@ it.each(['mongo:7', 'confluentinc/cp-kafka', 'traefik:v3', 'nginx', 'shop/ledger
 
 it('names every field that it leaves out', () => {
   const { guessed } = draftOf({ app: { build: '.', enviroment: {}, extends: 'base', restart: 'always' } });
-  for (const part of ['If "environment" is meant', '"extends" was left out', 'restart'])
+  for (const part of ['If "environment" is meant', 'not followed: "extends" of app', 'restart'])
     expect(guessed.join()).toContain(part);
 });
 
@@ -206,6 +233,7 @@ it.each([
   ['services:\n  a:\n    image: x\n    ports: 80\n', /services\/a\/ports: line 4/],
   ['services:\n  a:\n    image: x\n    environment: A=1\n', /environment: line 4: .*NAME=VALUE/],
   ['services:\n  a:\n    <<: *missing\n', /line 3: no anchor/],
+  ['include: [a.yml]\n', /not followed: "include"/],
   ['services: {}\n', /line 1: The file has no service/],
 ])('refuses %j with its line', (compose, message) => {
   expect(() => textOfDraft(compose)).toThrow(message);

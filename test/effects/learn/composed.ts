@@ -1,4 +1,4 @@
-/** Drafts from a Compose file in a project that exists only in memory, at `/shop`. */
+/** Drafts from a Compose file in a project that exists only in memory, at `/shop`, on a machine without Compose. */
 import { parse } from 'yaml';
 import { draftFromCompose } from '../../../effects/learn/compose/draft.ts';
 import type { DraftedService, Files } from '../../../effects/learn/compose/project.ts';
@@ -29,7 +29,11 @@ export function attempted(compose: string | object, surroundings: Surroundings =
   const { files = {}, environment = {}, here = '/shop' } = surroundings;
   const bytes = Buffer.from(typeof compose === 'string' ? compose : JSON.stringify(compose));
   const looksSecret = (name: string, value: string) => concealing([], {}, [], [[name, value]])(value) !== value;
-  return draftFromCompose({ bytes, path: '/shop/compose.yml', here, environment, looksSecret }, inMemory(files));
+  return draftFromCompose(
+    { bytes, path: '/shop/compose.yml', here, environment, looksSecret },
+    inMemory(files),
+    () => ({ whyNot: 'Install Compose' }),
+  );
 }
 
 export function textOfDraft(compose: string | object, surroundings?: Surroundings): string {

@@ -46,7 +46,7 @@ it("does not blame a server for a pending payment if it answers with its provide
   const client = ['sh', '-c', 'curl -sf -X POST $BASE_URL/v2/shop/charge'];
   const draft = JSON.parse(finality(['learn', ...SERVE, '--', ...client]).out);
   const verdict = (charge: object) => {
-    const services = { stripe: { preset: 'stripe', env: 'STRIPE_URL', has: ['pending-fails'] } };
+    const services = { ...draft.services, stripe: { preset: 'stripe', env: 'STRIPE_URL', has: ['pending-fails'] } };
     const file = {
       ...draft,
       services,

@@ -3,8 +3,6 @@ version: 3
 guessed:
   - "admin: it was left out, since dpage/pgadmin4 only watches or manages other services. Add it if a transaction needs it."
   - "These fields are for Docker, and need nothing here: restart."
-  - 'wallet-api: an effects file does not allow its name "wallet.api", so it was renamed, also in variables and commands. Change that host name where your code has it.'
-  - "db: it is no longer reached as pg, so variables and commands now say db. If your code has such a host name, give that name to the service."
   - "orders: its container has ../lib at lib. If the service needs it there, link it, or run it in a copy."
   - "orders: it has 2 replicas in place of 3. Keep that: two are enough."
   - 'gateway: it is a gateway, so it has "faults: false". Put nginx 1.19.5 or later on the PATH.'
@@ -33,8 +31,8 @@ services:
       PYTHONPATH: ../lib
       BUS_URL: amqp://app:made-up-password@bus
       ROUTING_KEY: order.created
-      DATABASE_URL: postgres://app:made-up-password@db:5433/orders
-      WALLET_URL: http://wallet-api:7000
+      DATABASE_URL: postgres://app:made-up-password@pg:5433/orders
+      WALLET_URL: http://wallet.api:7000
   wallet-api:
     run: node ./main.js
     cwd: wallet
@@ -44,10 +42,14 @@ services:
       ROUTING_KEY: order.created
       REDIS_HOST: cache
       REDIS_PASSWORD: made-up-password
+    aliases:
+      - wallet.api
   db:
     kind: postgres
     port: 5433
     setup: psql -q -v ON_ERROR_STOP=1 {db.url} < sql/1-tables.sql && psql -q -v ON_ERROR_STOP=1 {db.url} < sql/2-rows.sql && (cd orders && export MODE=live PYTHONPATH=../lib DATABASE_URL='postgres://{db.user}:{db.password}@{db.host}:{db.port}/{db.name}' && python migrate.py)
+    aliases:
+      - pg
   cache:
     kind: redis
     password: made-up-password

@@ -48,6 +48,8 @@ test.each([
   [{ version: 2 }, '/version', 'Only version 3 has services with "kind"'],
   [{ wallet: { replica: 2 } }, '/services/wallet/replica', 'The nearest known name is "replicas".'],
   [{ wallet: { run: undefined } }, '/services/wallet', 'Nothing says how this service is started.'],
+  [{ wallet: { aliases: ['Shop'] } }, '/services/wallet/aliases/0', 'This host name is taken.'],
+  [{ services: { mailer: { run: 'x', ports: [1] } } }, '/services/mailer/ports', 'It has no port.'],
   [{ wallet: { mcp: true } }, '/services/wallet/mcp', 'Only the first service with a port'],
   [{ services: { bus: { kind: 'rabbit' } } }, '/services/bus/kind', 'The nearest known name is "rabbitmq".'],
   [{ services: { bus: { kind: 'nats', setup: 'x' } } }, '/services/bus/setup', 'Only a database has "setup".'],
@@ -99,3 +101,12 @@ test('a sum of binary fractions bears their rounding, and no lost cent', () => {
   });
   fc.assert(property, { seed: 1 });
 });
+
+test.each(['GET http://localhost:4000/debits', { call: 'GET {wallet.url}/debits' }, { at: 'wallet', call: 'GET /a' }])(
+  'the book %j of an older file is pointed to version 3',
+  (debit) => {
+    expect(readSpec({ ...HEAD, version: 2, serve: { run: 'x {port}' }, books: { debit } })).toMatchObject({
+      problems: [{ pointer: '/books/debit', remedy: expect.stringContaining('"version": 3') }],
+    });
+  },
+);

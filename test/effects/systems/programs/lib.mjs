@@ -8,7 +8,7 @@ export const ROLE = process.argv[2];
 export class Refusal extends Error {}
 
 /** The route `POST /pay` gets the further parts of the path as its arguments. A Refusal gives 402, and any other error 503. */
-export function serve(routes) {
+export function serve(routes, port = process.env.PORT ?? 5000) {
   const handle = async ({ method, url }) => {
     const [, name, ...parts] = url.split('/');
     const route = routes[`${method} /${name}`];
@@ -19,7 +19,7 @@ export function serve(routes) {
       const [status, body] = await handle(request).catch((error) => [error instanceof Refusal ? 402 : 503, {}]);
       response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
     })
-    .listen(process.env.PORT ?? 5000, '0.0.0.0');
+    .listen(port, '0.0.0.0');
 }
 
 /** An error has a `code` if the connection has failed, and none if the server has answered. */
