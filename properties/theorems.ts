@@ -34,7 +34,7 @@ export const COMPOSITE_THEOREMS = {
 
 export const TASK_THEOREMS = {
   budgetIsKept: {
-    name: "The gate's rule",
+    name: 'The delegation gate',
     statement: 'a canceled task keeps its budget until it is compensated or written off',
     property: 'GATE-RELEASE',
   },

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 import { folder } from './bin/folder.ts';
-import { byLevel } from './level.ts';
+import { byLevel, fullTest } from './level.ts';
 import { blocksOf, missingFrom, runBlocks, runPage } from './page-commands.ts';
 import { sampleOf } from './search.ts';
 import { TUTORIALS } from './tutorials.ts';
@@ -132,7 +132,7 @@ describe('the README', () => {
   });
 });
 
-it('the report on a double charge fits on a screen, with its cause and its fix', () => {
+fullTest('the report on a double charge fits on a screen, with its cause and its fix', () => {
   const text = 'finality test effects examples/effects/shop/shop.effects.json --depth 1 --yes-sandbox\n';
   const { output = '' } = runBlocks([{ info: 'sh', text, follows: false }]).ran[0] ?? {};
   expect(output).toMatch(/^FAIL +charge took effect twice.*Cause .*under a new idempotency key.*Fix +derive the key/ms);

@@ -129,7 +129,7 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
       stages: (runner, how) => compositeStages(runner, drafts, { ...how, allowed }),
     };
   }
-  refuseIdle(options, 'drafts of the gate or of sagas', (option) => option === 'children');
+  refuseIdle(options, 'drafts of the delegation gate or of sagas', (option) => option === 'children');
   const { drafts, settings, theorems } = families;
   return {
     isSmall: false,

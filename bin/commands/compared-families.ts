@@ -48,7 +48,7 @@ export function comparedFamilies(
   const draftsFor = (acts: readonly unknown[]) =>
     [familyDraftFrom(family, a, acts), familyDraftFrom(family, b, acts)] as const;
   if (family.kind === 'delegated task') {
-    refuseIdle({ allow }, 'drafts of the gate', () => allow !== undefined);
+    refuseIdle({ allow }, 'drafts of the delegation gate', () => allow !== undefined);
     const tasks = (on === undefined ? EVERY_KIND_OF_TASK : [on]).map((file) => delegationFrom(file));
     const drafts = [familyDraftFrom(GATE_FAMILY, a, tasks), familyDraftFrom(GATE_FAMILY, b, tasks)] as const;
     return {

@@ -59,7 +59,7 @@ export function gateCommand(): Command {
 The answer is no if
   - a required check is violated, and the baseline does not accept it;
   - a run that the policy asks for is missing, was killed or refused, or is of other code or another release;
-  - a test in any folder has left a failure to this gate, under FINALITY_GATED=true;
+  - a test in any folder has left a failure to this CI gate, under FINALITY_GATED=true;
   - something required was not exercised or not judged, or is no longer required;
   - a run is weaker than the policy asks for: less depth, more faults left out, other limits, fewer schedules run;
   - an entry of the baseline has expired, or its check holds again.
@@ -98,7 +98,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
     refuseUnfinished(judging);
     for (const run of judging) {
       const standing = standingOf(run, run.record.header.job);
-      if (standing.kind !== 'counts') note(`a gate will not count this run: ${standing.why}`);
+      if (standing.kind !== 'counts') note(`the CI gate will not count this run: ${standing.why}`);
     }
     const records = judging.map(({ record }) => record);
     const elsewhere = judging.filter(({ otherFiles }) => otherFiles?.here.length !== 0).map(({ record }) => record);
@@ -114,7 +114,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
   }
   if (options.policy === undefined)
     throw usageError(
-      'a gate needs --policy, because only a policy shows what did not run; --write-policy FILE makes one from these runs',
+      'the CI gate needs --policy, because only a policy shows what did not run; --write-policy FILE makes one from these runs',
     );
   const policy = jsonFrom(options.policy, policySchema);
   const baseline = baselineFrom(

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { runNamed } from '../../scripts/run-named.ts';
+import { fullRows } from '../level.ts';
 
 const npmRun = (...args: string[]) => spawnSync('npm', ['run', '-s', ...args], { encoding: 'utf8' });
 
@@ -23,10 +24,12 @@ it.each([
   expect(programs.filter((file) => !stderr.includes(`  ${file.replace('.ts', '')}\n`))).toEqual([]);
 });
 
-it.each([
-  [['surface', '178726fc'], 'is never written again'],
-  [['trial', 'saga/nothing'], 'matches no program'],
-])('npm run generate -- %s is refused', (args, message) => {
+it.each(
+  fullRows<[string[], string]>([
+    [['surface', '178726fc'], 'is never written again'],
+    [['trial', 'saga/nothing'], 'matches no program'],
+  ]),
+)('npm run generate -- %s is refused', (args, message) => {
   const { status, stderr } = npmRun('generate', '--', ...args);
   expect([status, stderr]).toEqual([1, expect.stringContaining(message)]);
 });

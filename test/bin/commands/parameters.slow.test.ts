@@ -1,6 +1,7 @@
 /** `--set` and `--deadlock` as a user gives them, with the records, saved failures and policies that keep them. */
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
+import { fullTest } from '../../level.ts';
 import { folder } from '../folder.ts';
 
 const here = folder();
@@ -23,7 +24,7 @@ export default withParameters({ limit: ${limit} }, ({ limit }) => {
 });`;
 here.written('counter.ts', counterWith(1));
 
-test('a saved failure replays with the values under which it was found, unless the name has others', () => {
+fullTest('a saved failure replays with the values under which it was found, unless the name has others', () => {
   const { code, out } = run('verify counter.ts --set limit=4 --json');
   const [{ id, replay }] = JSON.parse(out).failures;
   expect([code, replay]).toEqual([1, `finality replay ${id} --draft counter.ts+limit=4`]);
@@ -31,7 +32,7 @@ test('a saved failure replays with the values under which it was found, unless t
   expect(run(`replay ${id} --draft counter.ts+limit=3`).code).toBe(0);
 });
 
-test('a policy requires the values and --deadlock', () => {
+fullTest('a policy requires the values and --deadlock', () => {
   expect(run('verify counter.ts --set limit=3 --deadlock --events whole.ndjson').code).toBe(0);
   expect(run('gate whole.ndjson --write-policy policy.json').code).toBe(0);
   expect(run('gate whole.ndjson --policy policy.json').code).toBe(0);

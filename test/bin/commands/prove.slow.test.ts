@@ -53,7 +53,7 @@ fullTest('a property that never comes up does not count as passed, and a change 
   expect(run('prove --allow usual').out).toContain(`held: ${properties.length - 8 - 5} passed, 13 skipped`);
 });
 
-test('a protocol of your own is proved, with a record that a policy can require', () => {
+fullTest('a protocol of your own is proved, with a record that a policy can require', () => {
   const own = folder();
   const protocol = file('examples/protocols/trip.ts');
   expect(own.finality(['prove', protocol])).toMatchObject({ code: 0, out: expect.stringMatching(/Proved +WHOLE/) });
@@ -116,19 +116,22 @@ test.each([
   });
 });
 
-test('a seeded run that violates a claim outside the proof fails the run, replays, and gets a no from the gate', () => {
-  const draft = file('test/bin/commands/early-receipt.ts');
-  const { code, out } = run('prove --json --allow none --log-access atomic --runs 50 --events early --draft', draft);
-  const result: ProofResult = JSON.parse(out);
-  expect([code, having(result, 'violated')]).toEqual([1, ['RCPT']]);
-  expect(run(result.failures[0]?.replay.replace('finality ', '') ?? '')).toMatchObject({
-    code: 1,
-    out: expect.stringContaining('RCPT'),
-  });
-  run('prove --allow none --log-access atomic --runs 0 --events unchecked --draft', draft);
-  expect(run('gate unchecked --write-policy early.json').code).toBe(0);
-  expect(run('gate early --policy early.json')).toMatchObject({ code: 1, out: expect.stringContaining('RCPT') });
-});
+fullTest(
+  'a seeded run that violates a claim outside the proof fails the run, replays, and gets a no from the gate',
+  () => {
+    const draft = file('test/bin/commands/early-receipt.ts');
+    const { code, out } = run('prove --json --allow none --log-access atomic --runs 50 --events early --draft', draft);
+    const result: ProofResult = JSON.parse(out);
+    expect([code, having(result, 'violated')]).toEqual([1, ['RCPT']]);
+    expect(run(result.failures[0]?.replay.replace('finality ', '') ?? '')).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('RCPT'),
+    });
+    run('prove --allow none --log-access atomic --runs 0 --events unchecked --draft', draft);
+    expect(run('gate unchecked --write-policy early.json').code).toBe(0);
+    expect(run('gate early --policy early.json')).toMatchObject({ code: 1, out: expect.stringContaining('RCPT') });
+  },
+);
 
 for (const name of ['third-crash', 'three-votes'])
   searchTest(`the default search of verify passes ${name}`, () => {

@@ -17,7 +17,7 @@ test('every mutant has a row of expected clauses', () => {
   expect(EXPECTED.length).toBeGreaterThanOrEqual(40);
 });
 
-/** Their cases wait through many retries for an alert or an answer that never comes. */
+/** Their cases wait through many retries for an alert or an answer that never comes, or need hundreds of promises. */
 const COSTLY = [
   'alertsOnceForEver',
   'missesLateRefusals',
@@ -26,6 +26,10 @@ const COSTLY = [
   'locksByChildId',
   'postsInOneQueue',
   'releasesInOneQueue',
+  'armsAPageOfPromises',
+  'sweepsOnePage',
+  'hasTwentyConnections',
+  'dropsOldReleases',
 ];
 const PLAYED = unlessCostly(EXPECTED, ({ mutant }) => COSTLY.includes(mutant));
 

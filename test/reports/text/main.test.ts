@@ -25,7 +25,7 @@ const withProof = (verdict: ProvedProperty['verdict']): MainResult => ({
 
 test('a claim has the verdict of its proof, and the runs have their seed', () => {
   const text = mainText(withProof('proved'), PLAIN);
-  expect(text).toMatch(/^ {2}proved +The (delegation )?gate's rule/m);
+  expect(text).toMatch(/^ {2}proved +The delegation gate:/m);
   expect(text).not.toMatch(/proved +Closure/);
   expect(text).toContain(`simulated runs from seed ${CAMPAIGN.seed}`);
 });

@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import type { CreateHooks } from '../../../kit/hooks/instance.ts';
 import { VARIANTS as RIGHT_HOOKS } from '../../conformance/sink/hooks/mutants.ts';
 import { VARIANTS as RIGHT_SINKS } from '../../conformance/sink/suite.ts';
-import { fullRows } from '../../level.ts';
+import { fullRows, fullTest } from '../../level.ts';
 import { sizeOf } from '../../search.ts';
 
 const ofSink = (target: string) =>
@@ -53,7 +53,7 @@ test('a bug of hooks shrinks to one fault, and its seed and path repeat it', asy
   });
 });
 
-test('the reference passes every schedule that is tried while a bug of a sink shrinks', async () => {
+fullTest('the reference passes every schedule that is tried while a bug of a sink shrinks', async () => {
   const blamed: unknown[] = [];
   const property = fc.asyncProperty(sinkSchedules(), async (schedule) => {
     await runSchedule('sink', 'builtin:reference', schedule).catch((error) => blamed.push(error));
