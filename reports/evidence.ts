@@ -117,7 +117,8 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
     file: null,
     replay:
       finding === undefined
-        ? (regressionTest(tested, { cases: [id] }) ?? `${testCommand(tested)} --case ${id}`)
+        ? (regressionTest(tested, { cases: [id] }) ??
+          `${testCommand(tested)}${tested.role === 'effects' ? '' : ` --case ${id}`}`)
         : replayCommand(finding.id, tested),
     ...(finding === undefined ? {} : { finding: findingOf(finding) }),
     /** The case as a whole has them, and its clauses do not repeat them. */

@@ -15,6 +15,7 @@ export const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const WATCH = { everyMs: 250, dyingMs: 2_000 } as const;
 /** How long it may be busy after a signal. A queue's worker or a server first ends the work that it has begun. */
 let patienceMs = 9_000;
+let isWorkOver = false;
 const STUCK = 'finality:stuck';
 
 /**
@@ -49,8 +50,13 @@ export function allowBusyFor(ms: number): void {
   patienceMs = ms;
 }
 
+/** From now on the command only prints its result and clears up. */
+export function noteEndOfWork(): void {
+  isWorkOver = true;
+}
+
 export function endUnfinished(): never {
-  note('interrupted: the work did not stop in time, so there is no result');
+  if (!isWorkOver) note('interrupted: the work did not stop in time, so there is no result');
   /** Node.js would say that it waits for a debugger. */
   process.once('exit', () => closeSync(2));
   process.exit(EXIT.interrupted);

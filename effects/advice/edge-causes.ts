@@ -34,6 +34,10 @@ export const EDGES = {
     cause: '{seen}',
     fix: 'make writes to one store in one transaction. Across services, record the transaction before its first step, and after an error or a restart finish it or undo it: only a refusal says that a step did nothing',
   },
+  'edge/stays-down': {
+    cause: '{seen}',
+    fix: 'when a connection breaks, connect and subscribe again, or let the process exit so that it is restarted. Release a lock also after an error',
+  },
   'edge/race': { cause: '{seen}', fix: `${GUARD}. A lock in one process does not hold across replicas` },
   'edge/seen': { cause: '{seen}', fix: '' },
   'invariant/sum': { cause: '{terms}', fix: '' },

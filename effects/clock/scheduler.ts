@@ -54,8 +54,6 @@ export const RESTLESS = 'a process computes without a pause';
 const GRACE_MS = 50;
 
 export class Scheduler implements Waiter {
-  /** How many events there were when a step first went past a timer or the turn of a job, as if the machine had stood still. */
-  firstSkipAt: number | undefined;
   /** The latest step has gone past a timer. */
   hasJustSkipped = false;
   readonly loops: SleepLoops;
@@ -242,7 +240,6 @@ export class Scheduler implements Waiter {
     const wantedMs = Math.min(Math.max(leastMs, pace.nextTimerMs), ...limits);
     const ms = Math.ceil(Math.max(1, this.loops.step(wantedMs, pace.timers)));
     this.hasJustSkipped = Stretch.isSkipping(ms, pace.nextTimerMs);
-    if (this.hasJustSkipped) this.firstSkipAt ??= run.events.length;
     if (this.isVirtual && waits.some(({ stretch }) => stretch.wait.shown !== undefined)) run.record(clockStep(ms));
     for (const each of waits) {
       each.stretch.pass(ms);

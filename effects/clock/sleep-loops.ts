@@ -5,7 +5,7 @@
  * - After a fault, those of a length that the idle program does not have, and those that are so long that they take few steps.
  * - In an `exact` run, also the short ones of the idle program. Such a run confirms a failure that more time might have mended.
  *
- * None is followed during the jump of `time-passes`, which has its own search for the size of its steps.
+ * During the jump of `time-passes`, only an exact run follows any, and only for the length of a horizon.
  */
 
 import { nearHorizonOf } from '../file/horizon.ts';
@@ -81,6 +81,7 @@ export class SleepLoops {
   private shortenedSteps = 0;
   private knownFaults = 0;
   private sinceFaultMs = 0;
+  private jumpedMs = 0;
 
   constructor(run: Sleeping) {
     this.run = run;
@@ -98,6 +99,7 @@ export class SleepLoops {
     /** A sleep that ends a little late has not lost a round. */
     const skipped = timers.filter(({ dueInMs, lengthMs }) => wantedMs > dueInMs + lengthMs / 8);
     if (root === undefined) this.idle.learn(wantedMs, timers, skipped);
+    if (time?.isJumping === true) return this.stepInJump(wantedMs, skipped);
 
     const followed = skipped.filter((timer) => this.isFollowed(timer) || this.isRemnant(timer));
     for (const timer of timers) this.countRemnants(timer);
@@ -105,8 +107,16 @@ export class SleepLoops {
     if (followed.length > 0) this.shortenedSteps++;
     if (followed.length > 0 && !isAffordable) this.coveredMs ??= roundedDown(this.sinceFaultMs);
     const ms = isAffordable ? Math.min(wantedMs, ...followed.map(({ dueInMs }) => dueInMs)) : wantedMs;
-    if (time?.isJumping === true) this.sinceFaultMs = 0;
-    else if (faults.firstTriedAt < Infinity) this.sinceFaultMs += ms;
+    if (faults.firstTriedAt < Infinity) this.sinceFaultMs += ms;
+    return ms;
+  }
+
+  private stepInJump(wantedMs: number, skipped: readonly Timer[]): number {
+    const isExact = this.run.grain === 'exact' && this.jumpedMs < nearHorizonOf(this.run.spec);
+    const followed = skipped.filter(({ lengthMs }) => isExact && lengthMs >= SHORTEST_IDLE_MS);
+    const ms = Math.min(wantedMs, ...followed.map(({ dueInMs }) => dueInMs));
+    this.jumpedMs += Math.max(1, ms);
+    this.sinceFaultMs = 0;
     return ms;
   }
 
@@ -124,10 +134,10 @@ export class SleepLoops {
   }
 
   private isFollowed({ lengthMs }: Timer): boolean {
-    const { spec, faults, grain, root, time } = this.run;
+    const { spec, faults, grain, root } = this.run;
     const horizonMs = nearHorizonOf(spec);
     const hasBegun = grain === 'exact' ? faults.firstTriedAt < Infinity : faults.injectedCount > 0;
-    if (!hasBegun || time?.isJumping === true || this.sinceFaultMs >= horizonMs) return false;
+    if (!hasBegun || this.sinceFaultMs >= horizonMs) return false;
     const isIdle = root?.idleSleepsMs?.some((idleMs) => areAlike(lengthMs, idleMs)) ?? true;
     if (!isIdle) return lengthMs >= SHORTEST_NEW_MS;
     return lengthMs >= (grain === 'exact' ? SHORTEST_IDLE_MS : horizonMs / FEW_ROUNDS);

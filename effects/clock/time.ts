@@ -64,7 +64,6 @@ export class Time {
 
   constructor(run: Host) {
     this.run = run;
-    if (jobsOf(run.spec).length > 0) run.scheduler.firstSkipAt = 0;
     this.stops = run.grain === 'coarse' ? FEW_STOPS : STOPS;
     this.length = msOf(run.spec.clock ?? '');
   }

@@ -32,6 +32,11 @@ const digestOf = (script: string): string => createHash('sha1').update(script, '
 export class Scripts {
   private readonly callsByDigest = new Map<string, readonly string[]>();
 
+  /** Client libraries send a digest first, and the text only when the server has answered NOSCRIPT. That try does nothing. */
+  lacks([command = '', digest = '']: Words): boolean {
+    return command.startsWith('EVALSHA') && !this.callsByDigest.has(digest.toLowerCase());
+  }
+
   /** None for a command that is no script. */
   callsOf([command = '', first = '', second = '']: Words): readonly string[] {
     if (command.startsWith('EVALSHA')) return this.callsByDigest.get(first.toLowerCase()) ?? [];

@@ -113,9 +113,9 @@ export class Redis extends Store {
 
   private async dealWith(request: Request, near: Socket): Promise<void> {
     const { commands, send, refuse, ask } = request;
-    const kind = kindOfCommands(commands);
+    const kind = this.scripts.lacks(commands[0] ?? []) ? 'upkeep' : kindOfCommands(commands);
     const showsValues = this.host?.spec.isSystem === true;
-    const scriptCalls = showsValues ? commands.flatMap((words) => this.scripts.callsOf(words)) : [];
+    const scriptCalls = commands.flatMap((words) => this.scripts.callsOf(words));
     if (kind === 'upkeep') return this.recordIfJobTaken(commands, answerOf(await send(true)), near);
     const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
     const isRefused = request.isAtReplica && kind === 'write';

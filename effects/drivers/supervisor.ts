@@ -270,11 +270,8 @@ export class Supervisor {
 
   private async learnRoutine(mostMs: number): Promise<void> {
     const { scheduler, polls, watchdog } = this.run;
-    const { firstSkipAt } = scheduler;
     await polls.learningRoutine(mostMs, () => scheduler.advance({ mostMs, grain: 'coarse', shown: 'before news' }));
     watchdog.throwIfHalted();
-    /** A timer that was late before the first job has done no harm. */
-    scheduler.firstSkipAt = firstSkipAt;
   }
 
   /** The server of an earlier run may be reused. Workers may need the tables that it makes when it starts, so they come second. */

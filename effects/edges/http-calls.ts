@@ -105,6 +105,7 @@ class HttpCall implements Transport {
       if (socket === undefined) throw new Error('nothing listens');
       const head = await this.send(socket);
       this.noteResponse(head);
+      if (isPrompt && (head.statusCode ?? 0) >= 500) head.once('data', (chunk) => (event.text = String(chunk)));
       if (isPrompt) await pipeline(head, this.writeHead(head));
       else this.kept = { head, body: await buffer(head) };
     } catch {

@@ -2,7 +2,7 @@
 const UNITS = { day: 86_400_000, hour: 3_600_000, minute: 60_000, second: 1_000 } as const;
 export const { day: DAY, hour: HOUR, minute: MINUTE, second: SECOND } = UNITS;
 
-/** How small the steps of the clock are. A failure in `coarse` ones is played again in smaller ones. */
+/** How small the steps of the clock are. `coarse` ones are fast, but make timers late. So a failure is confirmed in `exact` ones. */
 export type Grain = 'coarse' | 'medium' | 'fine' | 'exact';
 
 export const LENGTH = /^[1-9]\d{0,6}[smhd]$/;

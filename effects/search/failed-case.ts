@@ -10,7 +10,7 @@ import { essentialEventsIn, stepsOf, timelineOf } from '../advice/timeline.ts';
 import { parseCaseId, RULE } from '../check/rules/index.ts';
 import { besideNearest } from './nearest.ts';
 import { ROLE } from './plan.ts';
-import { caseIdOf, type Run } from './run.ts';
+import { findingFor, type Run } from './run.ts';
 
 /** It names the file of a saved failure. Two rules that one schedule breaks share that file. */
 export function failureIdOf({ schedule, run }: Node<Run>, target: string): string {
@@ -20,15 +20,13 @@ export function failureIdOf({ schedule, run }: Node<Run>, target: string): strin
   return `${parseCaseId(run.broken[0] ?? ROLE).rule}-${digest.slice(0, 10)}`;
 }
 
-const findingFor = (id: string, { run }: Node<Run>) => run.harms.find((finding) => caseIdOf(finding) === id);
-
 /**
  * The nodes that break a case, without those that a simpler failure explains. If a server doubles every repeated request, it says
  * nothing new that it also does so after a restart. The simpler failure must not need more faults.
  */
 export function withoutConsequences(id: string, nodes: readonly Node<Run>[]): readonly Node<Run>[] {
   const failing = nodes.flatMap((node) => {
-    const reason = findingFor(id, node)?.reason;
+    const reason = findingFor(id, node.run)?.reason;
     return reason === undefined ? [] : [{ node, reason }];
   });
   const isExplainedByOther = ({ node, reason }: (typeof failing)[number]) =>
@@ -38,7 +36,7 @@ export function withoutConsequences(id: string, nodes: readonly Node<Run>[]): re
 
 export function failedCase(failure: TreeFailure<Run>, target: string, nodes: readonly Node<Run>[]): CaseResult {
   const { label: id, run, schedule, count, reproduced } = failure;
-  const { harm = '', cause = '', fix = '', effect = null, order, reason } = findingFor(id, failure) ?? {};
+  const { harm = '', cause = '', fix = '', effect = null, order, reason } = findingFor(id, run) ?? {};
   const { rule } = parseCaseId(id);
   const mark = effect === null ? null : markOf(effect, order);
   /** A short trace is shown whole if the cause goes through its steps, or if its only fault is a kill. */
@@ -76,14 +74,14 @@ export function failedCase(failure: TreeFailure<Run>, target: string, nodes: rea
  * and in a system for each edge.
  */
 function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
-  const shown = findingFor(failure.label, failure);
+  const shown = findingFor(failure.label, failure.run);
   /** If a plain repeat doubles the effect, a race does so too, and only chance decides which cause that race shows. */
   const isImplied = ({ schedule }: Node<Run>) => shown?.reason.code === 'twice/repeated' && schedule.some(isRace);
   const groupOf = (finding: typeof shown) => `${finding?.fix ?? ''}${finding?.reason.facts.edge ?? ''}`;
   const knownFixes = new Set([shown?.fix]);
   const knownGroups = new Set([groupOf(shown), '']);
   return withoutConsequences(failure.label, nodes).flatMap((node) => {
-    const finding = findingFor(failure.label, node);
+    const finding = findingFor(failure.label, node.run);
     const { cause = '', fix = '' } = finding ?? {};
     if (isImplied(node) || knownGroups.has(groupOf(finding))) return [];
     knownGroups.add(groupOf(finding));

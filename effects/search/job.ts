@@ -26,7 +26,7 @@ import { listeningPortsOf } from '../sandbox/callers.ts';
 import type { Site } from '../sandbox/site.ts';
 import type { Run } from './run.ts';
 import type { Activity } from './stalls.ts';
-import { summaryOf } from './summary.ts';
+import { lastErrorIn, summaryOf, traceOfPass } from './summary.ts';
 
 /** What a job needs to know for one run: its schedule, and the options that differ from run to run. */
 export type Part = {
@@ -36,6 +36,8 @@ export type Part = {
   readonly control?: Control;
   /** This one run does without the clock. It needs a new process. */
   readonly isRealTime?: boolean;
+  /** It shows whether the program still works, and may be tried again whatever its result. */
+  readonly isControl?: boolean;
 } & Pick<
   RunOptions,
   | 'schedule'
@@ -78,6 +80,9 @@ export class Job implements Activity {
   hasSucceeded = false;
   /** The power cuts of its last run. */
   cuts: readonly Cut[] = [];
+  /** A run that passes has no trace, but the order after it may yet fail. */
+  traceOfLastRun: () => Run['story'] = () => [];
+  lastError: string | undefined;
   private readonly options: JobOptions;
   private deployment: Deployment | undefined;
   /** That of its latest run. */
@@ -112,14 +117,13 @@ export class Job implements Activity {
    * Runs the schedule in the process of the last run. Undefined if that process cannot be used, or if work of an earlier run has
    * got into this one.
    */
-  async playAgain(part: Part): Promise<Run | undefined> {
+  async playAgain(part: Part, { restores = true } = {}): Promise<Run | undefined> {
     const { deployment } = this;
     const isUsable = deployment?.isServing === true && deployment.followers === this.options.followers();
     const isWatchedAsWanted = (deployment?.sqlite === undefined) === (this.options.sqlite?.supervisor === undefined);
     if (!isUsable || !isWatchedAsWanted) return undefined;
     this.step = 'restoring the stores after a run';
-    const isRestored = await deployment.restore();
-    if (!isRestored) return undefined;
+    if (restores && !(await deployment.restore())) return undefined;
     const run = await this.play(deployment, part);
     return deployment.isMixed ? undefined : run;
   }
@@ -153,7 +157,9 @@ export class Job implements Activity {
       const hasPreparedTransaction = hasVerdict && (await deployment.hasPrepared());
       const history = context.history(recording, hasPreparedTransaction);
       this.hasSucceeded = recording.isDone === true && context.supervisor.restarts === 0;
-      keepsDeployment = isKeeping && !context.signal.aborted && hasVerdict;
+      keepsDeployment = isKeeping && (part.isControl === true || (!context.signal.aborted && hasVerdict));
+      this.traceOfLastRun = () => traceOfPass(context, history);
+      if (part.isControl === true) this.lastError = lastErrorIn(context);
       if (isSearchEnded()) return undefined;
 
       if (context.isFaultless) context.unseen.push(...transactions.keptLocks, ...innerPortsOf(context));

@@ -4,11 +4,15 @@
  *
  * One schedule may take several runs. From the outside in, it goes through `gap-search.ts`, `sequels.ts`, `outages.ts`, `jumps.ts`,
  * `missing-sync.ts` and `reuse.ts`, each of which may run it again, and ends at a `Job`.
+ *
+ * The search runs on the program as it is running, in coarse steps of the clock. A confirmation has a new start, and exact steps.
  */
 import { mkdtempSync, realpathSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { FaultSchedule } from '../../harness/search/faults.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { type FaultSchedule, scheduleText } from '../../harness/search/faults.ts';
+import type { Purpose } from '../../harness/search/tree-search.ts';
 import { within } from '../../io/clock.ts';
 import { killStrays } from '../../io/launch/process.ts';
 import { Slots } from '../../kit/slots.ts';
@@ -16,6 +20,7 @@ import { Followers } from '../clock/followers.ts';
 import { RESTLESS } from '../clock/scheduler.ts';
 import { SharedClock } from '../clock/shared-clock.ts';
 import type { Watcher } from '../drivers/run-options.ts';
+import type { Grain } from '../file/lengths.ts';
 import type { Spec } from '../file/spec.ts';
 import { parsePoint } from '../history/points.ts';
 import { removeFolder, startJanitor } from '../sandbox/janitor.ts';
@@ -23,13 +28,13 @@ import { Site } from '../sandbox/site.ts';
 import { type Play, playAtItsGaps } from './gap-search.ts';
 import { InstalledServers } from './installed.ts';
 import { Job, type JobOptions, type Part } from './job.ts';
-import { Jumps } from './jumps.ts';
+import { confirmShortestJump, hasOpenJump, searchJumps } from './jumps.ts';
 import { withMissingSync } from './missing-sync.ts';
 import { playOutlastingRetries } from './outages.ts';
 import { betterOf, mayWorkInRealTime, whyClockCannotWork } from './real-time.ts';
 import { isReused, Reuse } from './reuse.ts';
 import { playRoot } from './root.ts';
-import type { Run } from './run.ts';
+import { hasPassed, type Run } from './run.ts';
 import { playWithSequels } from './sequels.ts';
 import { SqliteSupport } from './sqlite.ts';
 import { stallTimeOf, unlessStalled } from './stalls.ts';
@@ -71,7 +76,8 @@ export class EffectsPlayer {
   private readonly clocks: Followers[] = [];
   /** With `--power-loss`: the files whose loss has caused a failure. */
   private readonly culprits = new Set<string>();
-  private readonly jumps = new Jumps();
+  /** For each schedule that has failed, which of its runs did. */
+  private readonly suspects = new Map<string, { readonly part: Part; readonly run: Run }>();
   /** Why the clock is not used, as far as the options, the file or the run without faults have shown that. */
   private knownWhyRealTime: string | undefined;
   private readonly processor = { isAlwaysBusy: false };
@@ -91,29 +97,20 @@ export class EffectsPlayer {
 
   /**
    * Runs one schedule, or the run without faults if there is no `root` yet. Undefined if the search was ended first.
-   * `isRepeat`: the schedule has been run before, and now needs a new process. `traced`: a record to read at each step.
+   * `traced`: a record to read at each step.
    */
   readonly play = async (
     schedule: FaultSchedule,
     root: Run | undefined,
-    isRepeat = false,
+    purpose: Purpose = 'search',
     traced?: string,
   ): Promise<Run | undefined> => {
-    const { spec, jobs = 1, isReplay = false } = this.options;
-    const { scope } = parsePoint(schedule[0]?.at ?? '');
-    const action = spec.actions.find(({ name }) => name === scope) ?? spec.actions[0];
+    const { spec } = this.options;
     const isRoot = root === undefined && schedule.length === 0;
-    const playOnce = (isRealTime: boolean) => {
-      const playWithJumps = (part: Part) =>
-        this.jumps.play(part.schedule, (scheduleWithJump, grain) => {
-          const needsNewProcess = isRepeat || isRealTime || grain !== 'coarse';
-          return this.playOnJob({ ...part, schedule: scheduleWithJump, grain, traced, isRealTime }, needsNewProcess);
-        });
-      const playWithOutages = (part: Part) => playOutlastingRetries(part, spec, playWithJumps);
-      const playRootBy = (play: Play) => playRoot(spec, jobs, play);
-      if (isRoot) return this.sqlite?.root(playRootBy, playWithJumps) ?? playRootBy(playWithJumps);
-      return playAtItsGaps({ schedule, root, action }, isReplay, (part) => playWithSequels(part, playWithOutages));
-    };
+    const playOnce = (isRealTime: boolean) =>
+      isRoot
+        ? this.playWithoutFaults({ traced, isRealTime }, purpose)
+        : this.playSchedule({ schedule, root, traced, isRealTime }, purpose);
 
     this.sqlite?.follow(root);
     this.knownWhyRealTime ??= root?.whyRealTime ?? root?.unclocked;
@@ -126,9 +123,10 @@ export class EffectsPlayer {
     const isClockOptional = spec.clock === undefined;
     if (isClockOptional && this.processor.isAlwaysBusy) this.knownWhyRealTime ??= RESTLESS;
     /** Once a process is seen to ignore the clock, this schedule and all later ones are run without it. */
-    if (this.whyRealTime() !== undefined) return this.play(schedule, root, isRepeat, traced);
-    const isConfirmingFailure = isRepeat && run.unjudged === null;
-    if (!isClockOptional || isConfirmingFailure || !mayWorkInRealTime(run, isRoot)) return run;
+    if (this.whyRealTime() !== undefined) return this.play(schedule, root, purpose, traced);
+    /** Exact steps are tried before real time is. */
+    const awaitsConfirmation = purpose !== 'confirm' && run.broken.length > 0;
+    if (!isClockOptional || awaitsConfirmation || traced !== undefined || !mayWorkInRealTime(run, isRoot)) return run;
 
     const chosen = betterOf(run, await playOnce(true), isRoot);
     if (isRoot) this.knownWhyRealTime ??= chosen.whyRealTime;
@@ -153,6 +151,68 @@ export class EffectsPlayer {
     this.removeAll();
   }
 
+  private async playWithoutFaults(options: Partial<Part>, purpose: Purpose): Promise<Run | undefined> {
+    const { spec, jobs = 1 } = this.options;
+    let hasFailed = false;
+    const playIn = (grain: Grain) => {
+      const playRootBy = (play: Play) => playRoot(spec, jobs, play);
+      const play: Play = async (part) => {
+        const run = await this.playOnJob({ ...part, ...options, grain }, grain === 'exact');
+        hasFailed ||= run?.time !== undefined && run.broken.length > 0;
+        return run;
+      };
+      return this.sqlite?.root(playRootBy, play) ?? playRootBy(play);
+    };
+    if (purpose !== 'confirm') {
+      const root = await playIn('coarse');
+      /** A failure for which a name in the file is blamed needs its confirmation too, and the search will not ask for it. */
+      if (!hasFailed || root?.blame !== 'adapter') return root;
+    }
+    const exact = await playIn('exact');
+    if (exact?.time === undefined || !hasPassed(exact)) return exact;
+    /** Either chance or the coarse steps have made it fail. Those are given up only if they do so again. */
+    const coarse = await playIn('coarse');
+    return hasPassed(coarse) ? coarse : { ...exact, grain: 'exact' };
+  }
+
+  /** A confirmation begins with the run that has failed. The other runs of the schedule follow only if that does not fail again. */
+  private async playSchedule(whole: Part, purpose: Purpose): Promise<Run | undefined> {
+    const { spec, isReplay = false } = this.options;
+    const { scope } = parsePoint(whole.schedule[0]?.at ?? '');
+    const action = spec.actions.find(({ name }) => name === scope) ?? spec.actions[0];
+    const mayHaveSuspect = purpose === 'confirm' && whole.isRealTime !== true;
+    const suspect = mayHaveSuspect ? this.suspects.get(scheduleText(whole.schedule)) : undefined;
+    const again = suspect && (await this.confirm({ ...suspect.part, ...whole }, suspect.run));
+    if (again?.broken.some((id) => suspect?.run.broken.includes(id))) return again;
+
+    const playPart: Play = async (part) => {
+      if (purpose === 'confirm') return isDeepStrictEqual(part, suspect?.part) ? again : this.confirm(part);
+      const run = await this.search(part, purpose === 'reach');
+      if (run !== undefined && run.broken.length > 0) this.suspects.set(scheduleText(part.schedule), { part, run });
+      return run;
+    };
+    const playWithOutages: Play = (part) => playOutlastingRetries(part, spec, playPart);
+    return playAtItsGaps({ ...whole, action }, isReplay, (part) => playWithSequels(part, playWithOutages));
+  }
+
+  private search(part: Part, needsNewStart = false): Promise<Run | undefined> {
+    if (hasOpenJump(part.schedule))
+      return searchJumps(part.schedule, (schedule) => this.playOnJob({ ...part, schedule }, needsNewStart));
+    /** The jump of a saved failure was measured in small steps. */
+    const hasSavedJump = part.schedule.some(({ ms }) => ms !== undefined);
+    return this.playOnJob({ ...part, grain: part.root?.grain ?? (hasSavedJump ? 'medium' : 'coarse') }, needsNewStart);
+  }
+
+  /** `failed` is the run that is to be confirmed, unless a journal has supplied that. */
+  private async confirm(part: Part, failed?: Run): Promise<Run | undefined> {
+    const playExactly = (schedule: FaultSchedule) => this.playOnJob({ ...part, schedule, grain: 'exact' }, true);
+    const searched = hasOpenJump(part.schedule) ? (failed ?? (await this.search(part))) : undefined;
+    const failingMs = hasPassed(searched) ? undefined : searched?.time?.jumpMs;
+    if (failingMs === undefined) return playExactly(part.schedule);
+    const play = (schedule: FaultSchedule) => this.playOnJob({ ...part, schedule }, false);
+    return confirmShortestJump(part.schedule, failingMs, play, playExactly);
+  }
+
   private whyRealTime(): string | undefined {
     return this.knownWhyRealTime ?? this.clocks.find(({ whyNot }) => whyNot !== undefined)?.whyNot;
   }
@@ -162,11 +222,11 @@ export class EffectsPlayer {
     return this.whyRealTime() === undefined ? availableParallelism() : Infinity;
   }
 
-  private async playOnJob(part: Part, needsNewProcess: boolean): Promise<Run | undefined> {
+  private async playOnJob(part: Part, needsNewStart: boolean): Promise<Run | undefined> {
     const { slots } = this;
     slots.limit = this.usefulJobs;
     if (!slots.tryTake()) await slots.wait();
-    const played = this.playOnFreeJob(part, needsNewProcess);
+    const played = this.playOnFreeJob(part, needsNewStart);
     this.underway.add(played);
     return played.finally(() => {
       this.underway.delete(played);
@@ -174,20 +234,20 @@ export class EffectsPlayer {
     });
   }
 
-  private async playOnFreeJob(part: Part, needsNewProcess: boolean): Promise<Run | undefined> {
+  private async playOnFreeJob(part: Part, needsNewStart: boolean): Promise<Run | undefined> {
     if (this.options.signal?.aborted === true) return undefined;
     const job = this.idleJobs.pop() ?? (await (this.spareJobs?.shift() ?? this.newJob()));
     this.spareJobs ??= this.startSpareJobs();
-    const played = this.playOn(job, part, needsNewProcess).finally(() => this.idleJobs.push(job));
+    const played = this.playOn(job, part, needsNewStart).finally(() => this.idleJobs.push(job));
     return unlessStalled(played, job, stallTimeOf(this.options.spec));
   }
 
-  private async playOn(job: Job, part: Part, needsNewProcess: boolean): Promise<Run | undefined> {
+  private async playOn(job: Job, part: Part, needsNewStart: boolean): Promise<Run | undefined> {
     const { lackingRights } = this.installed;
     let run =
-      this.reuse === undefined || part.root === undefined
+      this.reuse === undefined || part.root === undefined || part.isRealTime === true
         ? await job.playFresh(part)
-        : await this.reuse.play(job, part, part.root, needsNewProcess);
+        : await this.reuse.play(job, part, part.root, needsNewStart || this.options.isReplay === true);
     /** If the database has just denied something to the harness's restricted login, the run is void, and is made again. */
     if (this.installed.lackingRights !== lackingRights) run = await job.playFresh(part);
     return run && (await withMissingSync(run, job, part, this.culprits));
@@ -195,8 +255,8 @@ export class EffectsPlayer {
 
   /** The run without faults mostly waits, so the sites and database servers of a search's other jobs are started meanwhile. */
   private startSpareJobs(): Promise<Job>[] {
-    const { jobs = 1, mayReuse: isSearch = false } = this.options;
-    const count = isSearch ? Math.min(jobs, this.usefulJobs) - this.sites.length : 0;
+    const { jobs = 1, mayReuse = false, isReplay = false } = this.options;
+    const count = mayReuse && !isReplay ? Math.min(jobs, this.usefulJobs) - this.sites.length : 0;
     const spare = Array.from({ length: count }, () => this.newJob({ startsServers: true }));
     /** This only prevents an unhandled rejection. The schedule that gets the job reports its error. */
     void Promise.allSettled(spare);

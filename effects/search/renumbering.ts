@@ -6,14 +6,10 @@
 import { type FaultSchedule, scheduleText } from '../../harness/search/faults.ts';
 import { callOfPoint } from '../history/points.ts';
 import type { SavedFailure } from './plan.ts';
+import type { EffectsPlayer } from './player.ts';
 import { hasPassed, type Run } from './run.ts';
 
-type Play = (
-  schedule: FaultSchedule,
-  root: Run | undefined,
-  isRepeat?: boolean,
-  traced?: string,
-) => Promise<Run | undefined>;
+type Play = EffectsPlayer['play'];
 
 /** The combinations of numbers grow fast with the faults of a schedule, so only so many of the nearest are tried. */
 const MAX_RENUMBERINGS = 100;

@@ -26,6 +26,7 @@ import { notSeenIn } from './not-seen.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import type { Run } from './run.ts';
 import { edgesIn, whatToCheck } from './seen-edges.ts';
+import { sightingText, traceOf, unrepeatedText } from './unconfirmed.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -46,6 +47,7 @@ interface Searched {
   readonly gaps: readonly Gap[];
   /** Why no case at all can be passed. */
   readonly blocker: CheckVerdict | undefined;
+  readonly stop: Stop;
 }
 
 /** `whyNoPower`: why `--power-loss` cannot run here. `replayed`: the result of the plan's corpus. */
@@ -56,7 +58,7 @@ export function resultOf(
   whyNoPower?: string,
   replayed?: EffectsResult,
 ): EffectsResult {
-  const { levels, failures } = tree;
+  const { levels, failures, unconfirmed, unrepeated } = tree;
   const nodes = levels.flatMap((level) => level.nodes);
   /** A replay of saved failures runs too little to say that a name never occurs, or that a call never gets a fault. */
   const isReplay = plan.only !== null;
@@ -76,14 +78,16 @@ export function resultOf(
   const blocker = incomplete ?? unchecked ?? misnamed ?? unclocked;
 
   const replayedCases = replayed?.result.cases ?? [];
-  const failedOnlyInCorpus = replayedCases.filter(
-    ({ id, verdict }) => verdict.verdict === 'failed' && !failures.some(({ label }) => label === id),
-  );
+  /** A trace without a warning is that of a failure which there was no time to confirm. */
+  const hasFailed = ({ verdict, timeline, warning }: CaseResult) =>
+    verdict.verdict === 'failed' || (timeline !== undefined && warning === undefined);
+  const isConfirmed = (id: string): boolean => failures.some(({ label }) => label === id);
+  const failedOnlyInCorpus = replayedCases.filter((each) => hasFailed(each) && !isConfirmed(each.id));
   const isOfCorpus = (id: string): boolean => failedOnlyInCorpus.some((each) => each.id === id);
-  const searchedCases = ruleCasesOf(tree, { plan, nodes, missed, gaps, blocker });
+  const searchedCases = ruleCasesOf(tree, { plan, nodes, missed, gaps, blocker, stop });
   const ruleCases = [...failedOnlyInCorpus, ...searchedCases.filter(({ id }) => !isOfCorpus(id))];
   const rows = ruleCases.map(({ id, title, hint }) => ({ id, title, hint, clauses: [parseCaseId(id).rule] }));
-  const hasFailure = failures.length > 0 || failedOnlyInCorpus.length > 0;
+  const hasFailure = failures.length + unconfirmed.length + failedOnlyInCorpus.length > 0;
   const isFullPass = !hasFailure && blocker === undefined && !gaps.some(({ whyNotJudged }) => whyNotJudged);
   const power = plan.powerLoss === true ? powerCoverageOf(nodes, whyNoPower) : undefined;
   const options = [
@@ -120,6 +124,11 @@ export function resultOf(
     random: null,
     oddities: [
       ...missed.map(({ text }) => text),
+      ...replayedCases.flatMap(({ warning }) => warning ?? []),
+      ...unrepeated
+        .filter(({ label }) => isConfirmed(label))
+        .slice(0, 1)
+        .map(unrepeatedText),
       ...warningsOf(nodes),
       ...idleWarningOf(nodes),
       ...timerWarningOf(nodes),
@@ -154,10 +163,13 @@ const leftOutBy = ({ schedule, run }: Node<Run>, consequence: string): CheckVerd
 });
 
 /** The cases of the rules, the worst rule first. A replay has only those that its saved failures name, and those that fail. */
-function ruleCasesOf({ failures }: TreeResult<Run>, searched: Searched): readonly CaseResult[] {
-  const { plan, nodes } = searched;
+function ruleCasesOf(
+  { failures, unconfirmed, unrepeated }: TreeResult<Run>,
+  searched: Searched,
+): readonly CaseResult[] {
+  const { plan, nodes, stop } = searched;
   const asked = plan.only?.flatMap(({ breaks }) => breaks.filter((id) => plan.cases.includes(id))) ?? plan.cases;
-  const ids = [...new Set([...asked, ...failures.map(({ label }) => label)])];
+  const ids = [...new Set([...asked, ...[...failures, ...unconfirmed, ...unrepeated].map(({ label }) => label)])];
   const rankOf = (id: string) => RULES.indexOf(parseCaseId(id).rule);
   const rulesAlsoBroken = new Set(nodes.flatMap(({ run }) => run.alsoBroken.map((id) => parseCaseId(id).rule)));
   return ids
@@ -166,10 +178,18 @@ function ruleCasesOf({ failures }: TreeResult<Run>, searched: Searched): readonl
       const failure = failures.find(({ label }) => label === id);
       if (failure !== undefined) return failedCase(failure, plan.target, nodes);
       const { rule } = parseCaseId(id);
+      const open = unconfirmed.find(({ label }) => label === id);
+      if (open !== undefined) {
+        const why = `It was not confirmed, since ${stop?.why ?? 'no shard has run it again'}`;
+        const verdict = notJudged(`a run failed ${sightingText(open)}. ${why}`);
+        return { ...plainCase(id, RULE[rule].statement, verdict), ...traceOf(open) };
+      }
       const verdict = verdictWithoutFailure(id, searched);
       /** A pass counts for its rule as a whole only if no run has broken that rule as a consequence of another. */
       const upholdsRule = verdict.verdict === 'passed' && !rulesAlsoBroken.has(rule);
-      return plainCase(id, RULE[rule].statement, verdict, upholdsRule ? [rule] : []);
+      const result = plainCase(id, RULE[rule].statement, verdict, upholdsRule ? [rule] : []);
+      const once = unrepeated.find(({ label }) => label === id);
+      return once === undefined ? result : { ...result, warning: unrepeatedText(once), ...traceOf(once) };
     });
 }
 

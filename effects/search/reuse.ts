@@ -1,18 +1,18 @@
 /**
- * Saves the start of a server for each schedule, by running many schedules in one process. What that process remembers of earlier
- * ones could cause a failure or hide one, so its results are not simply trusted:
- * - A failure counts only if a fresh process has shown the same one.
- * - A pass counts only if the process has worked before and after it. A *control* shows that: the run without faults, once more.
- *
- * Whenever there is a doubt, the schedule is run in a fresh process.
+ * Runs many schedules on one running program. What that remembers of earlier ones could hide a failure, so a pass counts only if the
+ * program has worked before and after it. A *control* shows that: one more order, without faults. If a system serves no such order
+ * after a fault, that is the schedule's failure.
  */
 
 import type { Point } from '../../harness/search/tree.ts';
 import { placeholdersIn } from '../../io/values.ts';
+import { advise } from '../advice/reasons.ts';
+import type { Row } from '../advice/rows.ts';
 import { type Action, databasesOf, isBroker, type Spec } from '../file/spec.ts';
+import { CLIENT } from '../history/events.ts';
 import { callOfPoint, edgeAt, parsePoint } from '../history/points.ts';
 import type { Job, Part } from './job.ts';
-import { caseIdOf, hasPassed, type Run } from './run.ts';
+import { hasPassed, type Run } from './run.ts';
 
 /** Reuse is given up once so many more attempts have been wasted than have succeeded. */
 const INITIAL_CREDIT = 4;
@@ -48,13 +48,6 @@ const timesCalled = ({ points }: Run, call: string): number => points.filter((ea
 const pointsOnlyIn = (run: Run, ...others: readonly Run[]): readonly Point[] =>
   run.points.filter(({ id }) => !others.some(({ points }) => points.some((each) => each.id === id)));
 
-/** Two failures count as the same if they have the same case and reason code. In a system, each case and each edge is confirmed once. */
-const findingsOf = ({ harms }: Run): readonly string[] =>
-  harms.flatMap((finding) => {
-    const { code, facts } = finding.reason;
-    return facts.edge === undefined ? `${caseIdOf(finding)} ${code}` : [caseIdOf(finding), String(facts.edge)];
-  });
-
 /**
  * A new process (the `root`) may make a call more often than a used one (the `control`), as to fill a cache. A fault at such a
  * call needs a new process. So does a run without faults if its action has any such call, since it must learn all points.
@@ -66,110 +59,128 @@ function needsColdProcess({ schedule: [firstFault], action }: Part, root: Run, c
 }
 
 /** The run without faults for this action. It need not wait for later calls unless the program works in the background. */
-function controlFor(action: Action | undefined, root: Run): Part {
-  const { hasBackground, pollingTransactions, gaps } = root;
-  return { schedule: [], root: undefined, action, isHurried: !hasBackground, pollingTransactions, gaps };
+function controlFor(action: Action | undefined, { hasBackground, pollingTransactions, gaps, grain }: Run): Part {
+  const learnt = { isHurried: !hasBackground, pollingTransactions, gaps, ...(grain && { grain }) };
+  return { schedule: [], root: undefined, action, isControl: true, ...learnt };
+}
+
+const whatFailedIn = ({ unjudged, harms: [first] }: Run): string =>
+  unjudged ?? (first?.rule === 'EFFECT-WORKS' ? first.cause : `${first?.harm}`);
+
+const asSecondOrder = (text: string): string => text.replaceAll('order-1', 'order-2');
+
+/** The run has passed, and the order after it has failed. */
+function withFailedControl(run: Run, trace: readonly Row[], control: Run, lastError: string | undefined): Run {
+  const seen = `${whatFailedIn(control)}${lastError === undefined ? '' : `. The last error was: ${lastError}`}`;
+  const harm = 'after this fault, the next order fails';
+  const text = 'waits through the horizon, and begins a new order, which gets no fault';
+  const pause: Row = { kind: 'other', from: CLIENT, to: null, text, result: '', changed: [], isTelling: true };
+  const ofFault = trace.map((row) => ({ ...row, isTelling: row.kind === 'fault' }));
+  const lastTry = control.story.slice(control.story.findLastIndex(({ from, to }) => from === CLIENT && to !== null));
+  const ofNextOrder = lastTry.map((row) => ({ ...row, text: asSecondOrder(row.text), isTelling: true }));
+  return {
+    ...run,
+    broken: ['EFFECT-WORKS'],
+    harms: [{ rule: 'EFFECT-WORKS', effect: null, harm, ...advise('edge/stays-down', { seen: asSecondOrder(seen) }) }],
+    story: [...ofFault, pause, ...ofNextOrder],
+  };
 }
 
 export class Reuse {
   private readonly spec: Spec;
-  /** The latest control of each action in a process that had served before. */
+  /** The latest control of each action that has passed in a process which had served before. */
   private readonly controls = new Map<Action | undefined, Run>();
   /** The jobs whose process has been seen to work since its last schedule. */
   private readonly workingJobs = new Set<Job>();
-  /** For each finding of a fresh process, the number of the first schedule that had it. */
-  private readonly firstScheduleByFinding = new Map<string, number>();
-  /** Schedules are numbered as they begin. They may end in another order. */
-  private schedulesBegun = 0;
   private credit = INITIAL_CREDIT;
 
   constructor(spec: Spec) {
     this.spec = spec;
   }
 
-  async play(job: Job, part: Part, root: Run, needsNewProcess: boolean): Promise<Run | undefined> {
-    const number = this.schedulesBegun++;
-    const mayReuse = !needsNewProcess && this.credit > 0;
-    const reused = mayReuse ? await this.playReused(job, part, root, number) : undefined;
-    if (reused !== undefined) return reused;
-
-    this.workingJobs.delete(job);
-    const run = await job.playFresh(part);
-    if (run !== undefined && part.schedule.length > 0) this.noteFindings(run, number);
-    return run;
-  }
-
-  private noteFindings(run: Run, number: number): void {
-    for (const finding of findingsOf(run)) {
-      const first = this.firstScheduleByFinding.get(finding) ?? number;
-      this.firstScheduleByFinding.set(finding, Math.min(first, number));
-    }
-  }
-
-  /** Undefined if the schedule needs a fresh process after all. */
-  private async playReused(job: Job, part: Part, root: Run, number: number): Promise<Run | undefined> {
+  async play(job: Job, part: Part, root: Run, needsNewStart: boolean): Promise<Run | undefined> {
     const { schedule, action } = part;
-    /** Two first requests at once can expose a race in lazy initialization, which a used process has behind it. */
-    if (schedule.length === 1 && schedule[0]?.fault === 'overlap') return undefined;
-
     const control = controlFor(action, root);
-    const worksBefore = await this.makeReady(job, control);
-    if (!worksBefore) return this.wasted();
-    if (needsColdProcess(part, root, this.controls.get(action) ?? root)) return undefined;
+    const warnings: string[] = [];
+    /** Two first requests at once can expose a race in lazy initialization, which a used process has behind it. */
+    const isFirstRace = schedule.length === 1 && schedule[0]?.fault === 'overlap';
+    const mayReuse = !needsNewStart && !isFirstRace && this.credit > 0;
+    if (this.credit > 0 && !this.controls.has(action)) {
+      if (!job.isServing) await job.playFresh(control);
+      if (!hasPassed(await this.playControl(job, control, warnings))) this.credit--;
+    } else if (mayReuse && !this.workingJobs.has(job)) await this.playControl(job, control, warnings);
 
+    const isWorking = this.workingJobs.delete(job);
+    const isUsable = mayReuse && isWorking && !needsColdProcess(part, root, this.controls.get(action) ?? root);
+    const reused = isUsable ? await this.playReused(job, part, root, warnings) : undefined;
+    const run = reused ?? (await this.playFresh(job, part, control, warnings));
+    return run && { ...run, warnings: [...run.warnings, ...warnings] };
+  }
+
+  /** Undefined if the schedule needs a new start after all. */
+  private async playReused(job: Job, part: Part, root: Run, warnings: string[]): Promise<Run | undefined> {
     const run = await job.playAgain(part);
-    if (run === undefined) return this.wasted();
-    if (!this.isTrustworthy(run, part, number)) return undefined;
-    if (schedule.length === 0 && (await hasChancePoints(run, job, part, root))) return undefined;
-
-    const worksAfter = this.hasShownItWorks(run, job, action) || (await this.passesControl(job, control));
-    if (!worksAfter) return this.wasted();
+    if (run === undefined) return void this.credit--;
+    /** A run without faults shows which points there are, and nothing confirms it later. */
+    const isInDoubt = part.schedule.length === 0 && (!hasPassed(run) || (await hasChancePoints(run, job, part, root)));
+    if (isInDoubt || run.unjudged !== null) return undefined;
+    const judged = await this.withNextOrder(run, job, part, controlFor(part.action, root), warnings);
+    if (hasPassed(judged) && !this.workingJobs.has(job)) return void this.credit--;
     this.credit++;
-    return run;
+    return judged;
+  }
+
+  private async playFresh(job: Job, part: Part, control: Part, warnings: string[]): Promise<Run | undefined> {
+    const run = await job.playFresh(part);
+    const canServeAgain = this.controls.has(part.action) && (this.credit > 0 || this.spec.isSystem);
+    return run !== undefined && canServeAgain ? this.withNextOrder(run, job, part, control, warnings) : run;
+  }
+
+  /** Finds out whether the program still works after the job's last run. */
+  private async withNextOrder(run: Run, job: Job, part: Part, control: Part, warnings: string[]): Promise<Run> {
+    const { traceOfLastRun } = job;
+    const isConfirming = part.grain === 'exact' && hasPassed(run);
+    if (!isConfirming && this.hasShownItWorks(run, job, part.action)) this.workingJobs.add(job);
+    if (this.workingJobs.has(job) || !hasPassed(run)) return run;
+    /** The harness itself may break a program by restoring its stores. */
+    if (isConfirming && hasPassed(await job.playAgain({ ...control, grain: 'exact' }, { restores: false }))) return run;
+
+    const next = await this.playControl(job, control, warnings);
+    const staysDown = next !== undefined && !hasPassed(next) && next.blame !== 'harness' && run.struck.length > 0;
+    if (!staysDown) return run;
+    const failed = withFailedControl(run, traceOfLastRun(), next, job.lastError);
+    await job.clear();
+    /** Files of versions 1 and 2 make no such claim. And in real time, a circuit breaker may stay open for longer than the horizon. */
+    if (this.spec.isSystem && run.time !== undefined) return failed;
+    return { ...run, warnings: [...run.warnings, ...failed.harms.map(({ harm, cause }) => `${harm}: ${cause}`)] };
   }
 
   /**
    * Such a run needs no control after it. If a program's state is in a database, the success of its action shows enough. In a system
-   * every edge of the control must have been used, since a consumer may have lost its connection in an earlier run.
+   * every edge of the control must have been used, and one that a fault has cut must have been used again.
    */
-  private hasShownItWorks(run: Run, job: Job, action: Action | undefined): boolean {
+  private hasShownItWorks({ points, struck }: Run, job: Job, action: Action | undefined): boolean {
     if (!this.spec.isSystem) return hasRestoredState(this.spec) && job.hasSucceeded;
-    const edgesOf = ({ points }: Run) => points.map(({ id }) => edgeAt(parsePoint(id).place));
-    const control = this.controls.get(action);
-    return control !== undefined && edgesOf(control).every((edge) => edgesOf(run).includes(edge));
+    const edgeOf = ({ id }: Point) => edgeAt(parsePoint(id).place);
+    const edges = points.map(edgeOf);
+    const onlyHolds = (index: number) => parsePoint(points[index]?.id ?? '').companion !== undefined;
+    const isMended = (index: number) => onlyHolds(index) || edges.lastIndexOf(edges[index]) > index;
+    const usesAllEdges = this.controls.get(action)?.points.every((point) => edges.includes(edgeOf(point))) === true;
+    return usesAllEdges && struck.every(isMended);
   }
 
-  /** Starts a process if the job has none, and runs a control unless the process and the action have had one. False if that fails. */
-  private async makeReady(job: Job, control: Part): Promise<boolean> {
-    if (!job.isServing) {
-      if (!hasPassed(await job.playFresh(control))) return false;
-      this.workingJobs.add(job);
-    }
-    const isReady = this.workingJobs.has(job) && this.controls.has(control.action);
-    return isReady || this.passesControl(job, control);
-  }
-
-  /**
-   * A report shows only the first schedule with each finding, and counts the later ones. So a failure in a used process is accepted
-   * if an earlier schedule has had it in a fresh one.
-   */
-  private isTrustworthy(run: Run, { schedule }: Part, number: number): boolean {
-    const wasSeenEarlier = (finding: string) => (this.firstScheduleByFinding.get(finding) ?? Infinity) < number;
-    const gotAllFaults = run.struck.length >= schedule.length;
-    return findingsOf(run).every(wasSeenEarlier) && gotAllFaults && !run.hasHung && run.unjudged === null;
-  }
-
-  private async passesControl(job: Job, control: Part): Promise<boolean> {
-    const run = await job.playAgain(control);
-    if (run === undefined || !hasPassed(run)) return false;
+  /** A pool may notice a broken connection only when it is used, so a control that fails gets a second try. */
+  private async playControl(job: Job, control: Part, warnings: string[]): Promise<Run | undefined> {
+    this.workingJobs.delete(job);
+    const first = await job.playAgain(control);
+    if (first === undefined) return undefined;
+    const run = hasPassed(first) ? first : await job.playAgain(control);
+    if (run === undefined || !hasPassed(run)) return run;
+    if (run !== first)
+      warnings.push(`an order without faults failed once between two schedules: ${whatFailedIn(first)}`);
     this.controls.set(control.action, run);
     this.workingJobs.add(job);
-    return true;
-  }
-
-  private wasted(): undefined {
-    this.credit--;
-    return undefined;
+    return run;
   }
 }
 

@@ -11,7 +11,7 @@ import { type Miss, missedIn } from '../file/lookups.ts';
 import type { Action, Spec } from '../file/spec.ts';
 import { parsePoint } from '../history/points.ts';
 import { type Play, playAtBaseGaps, withLaterGaps } from './gap-search.ts';
-import { excused, hasPassed, type Run } from './run.ts';
+import { hasPassed, type Run } from './run.ts';
 
 /** Undefined if the search was ended first. */
 export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Run | undefined> {
@@ -70,7 +70,8 @@ function excusedIfMisspelt(failed: Run, runs: readonly Run[], spec: Spec): Run {
   if (miss?.isDecisive !== true || failed.broken.length === 0) return { ...failed, names };
   const finding = failed.harms.find(({ rule }) => rule === 'EFFECT-WORKS');
   const consequence = finding === undefined ? '' : `. It may only follow from this: ${finding.harm}; ${finding.cause}`;
-  return excused({ ...failed, names }, 'adapter', `${miss.text}${consequence}`);
+  const unjudged = `${miss.text}${consequence}`;
+  return { ...failed, names, broken: [], alsoBroken: [], harms: [], story: [], blame: 'adapter', unjudged };
 }
 
 /** An action under test, and a request that is to be sent concurrently with it. */

@@ -73,8 +73,6 @@ export const runSchema = playedSchema.extend({
     .optional(),
   /** The statements and reads that got no faults, because the idle program repeats them. */
   idle: z.array(z.string()).optional(),
-  /** Its only violation is that it reached the time limit, as a run on a busy machine may. */
-  hasHung: z.boolean().default(false),
   /** The program called its services after it had answered. */
   hasBackground: z.boolean().default(false),
   /** Only of the run without faults: the successes that its client got. */
@@ -110,11 +108,10 @@ export const runSchema = playedSchema.extend({
   sequels: z.array(z.string()).optional(),
   /** The program retried a call until its outage was over. */
   hasOutlastedOutage: z.boolean().optional(),
-  /**
-   * Only under the clock. `jumpMs` is the length of its jump, and `turnMs` how far into that the caller gave up or a provider last
-   * changed. `hasSkipped` says that a step of the clock went past a timer, and that this may have changed the outcome.
-   */
-  time: z.object({ jumpMs: z.number().optional(), turnMs: z.number().optional(), hasSkipped: z.boolean() }).optional(),
+  /** Only under the clock: the length of its jump, and how far into that the caller gave up or a provider last changed. */
+  time: z.object({ jumpMs: z.number().optional(), turnMs: z.number().optional() }).optional(),
+  /** Only of the run without faults, if that works in no larger steps of the clock, as when the program counts its sleeps. */
+  grain: z.literal('exact').optional(),
   /** Why it was run without the clock that its file asks for. */
   unclocked: z.string().optional(),
   /** Only of the run without faults: the reads that the file does not name, and that a slow timer has sent. */
@@ -168,19 +165,10 @@ export type Run = z.infer<typeof runSchema>;
 
 export const caseIdOf = ({ rule, effect }: Run['harms'][number]): string => caseId(rule, effect);
 
+export const findingFor = (id: string, { harms }: Run) => harms.find((finding) => caseIdOf(finding) === id);
+
 /** The run was judged, and has violated nothing. */
 export const hasPassed = (run: Run | undefined): boolean => run?.broken.length === 0 && run.unjudged === null;
 
 /** A transaction of SQLite was one of its fault points. */
 export const hasSeenTransactions = ({ points }: Run): boolean => points.some(({ id }) => isAtTransaction(id));
-
-/** Makes the run one that is not judged, for the reason `unjudged`. Its violations are dropped. */
-export const excused = (run: Run, blame: Run['blame'], unjudged: string): Run => ({
-  ...run,
-  broken: [],
-  alsoBroken: [],
-  harms: [],
-  story: [],
-  blame,
-  unjudged,
-});

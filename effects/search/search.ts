@@ -21,7 +21,7 @@ import { prunedSingles } from './pruning.ts';
 import { BY_FLAG, FOR_POWER_LOSS } from './real-time.ts';
 import { withRenumbering } from './renumbering.ts';
 import { type EffectsResult, resultOf } from './result.ts';
-import { caseIdOf, excused, type Run, runSchema } from './run.ts';
+import { caseIdOf, type Run, runSchema } from './run.ts';
 import { hasFaultsForSqlite } from './sqlite.ts';
 import { traced } from './tracing.ts';
 
@@ -31,6 +31,7 @@ export interface SearchOptions extends Required<DriverOptions> {
   readonly here: string;
   /** Ends the search. Its `reason` is a clause that says why. */
   readonly signal?: AbortSignal;
+  /** After so long the search ends, also in the middle of a run. */
   readonly budgetMs: number | undefined;
   /** No schedule begins once so many different failures are known. */
   readonly maxFailures: number | undefined;
@@ -38,17 +39,6 @@ export interface SearchOptions extends Required<DriverOptions> {
   /** Told of each different failure as soon as it is seen, before it is confirmed. */
   readonly found?: (text: string) => void;
 }
-
-/** A busy machine can make a run miss its time limit, so only a hang that happens again is a failure. */
-const HANGS: TreeOptions<Run>['doubt'] = {
-  applies: ({ hasHung }) => hasHung,
-  withdrawn: (run) =>
-    excused(
-      run,
-      'target',
-      'the program reached its time limit once, and not again: it may need a higher "limits": { "runMs": … }',
-    ),
-};
 
 /** The client of a resource also sends a rival's request without a race, and that failure has the plainer report. */
 export const comesLast = ({ fault, at }: Injection): boolean => fault === 'rival' && isOfResource(at);
@@ -60,7 +50,7 @@ function treeOptionsOf(plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> {
     ...rest,
     ...(lacksCheck && { depth: 0 }),
     runSchema,
-    doubt: HANGS,
+    causesOf: ({ harms }) => harms.map((finding) => `${caseIdOf(finding)} ${finding.reason.code}`),
     prunedSingles,
     comesLast,
     telling: withoutConsequences,
@@ -89,12 +79,17 @@ function whyRealTimeFor({ realTime, powerLoss }: EffectsPlan, { clock }: Spec): 
   return powerLoss === true && clock === undefined ? FOR_POWER_LOSS : undefined;
 }
 
+const BUDGET_USED_UP = 'the time budget was used up';
+/** Once something has failed, no schedule begins after this share of the budget. The rest is for confirming and tracing failures. */
+const SHARE_OF_SEARCH = 0.9;
+
 /** Follows a search: tells the user how far it is, and decides when it has done enough. */
 class Progress {
   stop: Stop = null;
   private readonly options: SearchOptions;
   private readonly jobs: number;
   private readonly began = preciseTime();
+  private readonly seenCases = new Set<string>();
   private readonly failedCases = new Set<string>();
   private failedSchedules = 0;
   /** When each schedule of the current level has ended. */
@@ -106,23 +101,28 @@ class Progress {
   }
 
   get hasFailure(): boolean {
-    return this.failedSchedules > 0;
+    return this.seenCases.size > 0;
   }
 
   readonly isEnough = (): boolean => {
     const { budgetMs = Infinity, maxFailures = Infinity } = this.options;
     if (this.failedCases.size >= maxFailures) this.stop ??= { why: 'enough failures were found', isBudget: false };
-    if (preciseTime() - this.began > budgetMs) this.stop ??= { why: 'the time budget was used up', isBudget: true };
+    const isLate = this.hasFailure && preciseTime() - this.began > SHARE_OF_SEARCH * budgetMs;
+    if (isLate) this.stop ??= { why: BUDGET_USED_UP, isBudget: true };
     return this.stop !== null;
+  };
+
+  readonly seen = ({ schedule, run }: Node<Run>): void => {
+    for (const finding of run.harms.filter((each) => !this.seenCases.has(caseIdOf(each)))) {
+      this.seenCases.add(caseIdOf(finding));
+      this.options.found?.(`${finding.harm} (${scheduleText(schedule)})`);
+    }
   };
 
   /** `done` and `planned` count the schedules of the current level. */
   readonly played = ({ schedule, run }: Node<Run>, done: number, planned: number): void => {
     if (run.broken.length > 0) this.failedSchedules++;
-    for (const finding of run.harms.filter((each) => !this.failedCases.has(caseIdOf(each)))) {
-      this.failedCases.add(caseIdOf(finding));
-      this.options.found?.(`${finding.harm} (${scheduleText(schedule)})`);
-    }
+    for (const id of run.broken) this.failedCases.add(id);
     this.endTimes.push(preciseTime());
     const seconds = secondsLeft(this.endTimes, planned, this.jobs);
     const estimate = seconds === undefined ? '' : `, about ${seconds} s left`;
@@ -133,7 +133,7 @@ class Progress {
   };
 }
 
-/** The command has 5 s after SIGTERM. What is not cleared up in this time goes on beside the report, or is left to the janitor. */
+/** The command has 5 s after SIGTERM. Only the user's own database server must be cleared up before the report, and gets so long. */
 const CLEARING_MS = 2_000;
 
 /** The plan that replays the corpus of a search, if that has one. */
@@ -153,16 +153,22 @@ function withoutSelection({ without = [], unselected = [], ...spec }: Spec): Spe
   return { ...spec, isSelected: false, without: without.filter((fault) => !unselected.includes(fault)) };
 }
 
+/** Node ends a longer timer at once. */
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
+
 export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
+  const { budgetMs = Infinity } = options;
+  const budget = new AbortController();
+  const timer = budgetMs > LONGEST_TIMER_MS ? undefined : setTimeout(() => budget.abort(BUDGET_USED_UP), budgetMs);
+  const signal = AbortSignal.any([budget.signal, options.signal ?? []].flat());
+  return runWithCorpus(plan, { ...options, signal }).finally(() => clearTimeout(timer));
+}
+
+async function runWithCorpus(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
   const replay = replayOf(plan);
   if (replay === undefined) return runPlan(plan, options);
   const journal = options.journal && journalOfCorpus(options.journal);
-  const replayed = await runPlan(replay, {
-    ...options,
-    spec: withoutSelection(options.spec),
-    journal,
-    budgetMs: undefined,
-  });
+  const replayed = await runPlan(replay, { ...options, spec: withoutSelection(options.spec), journal });
   const maxFailures = options.maxFailures && options.maxFailures - replayed.schedules.length;
   return runPlan(plan, { ...options, maxFailures }, replayed);
 }
@@ -173,13 +179,14 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
   const hasFixedPort = typeof spec.server?.port === 'number' || spec.server?.url !== undefined;
   const jobs = hasFixedPort && !plan.isContained ? 1 : options.jobs;
   const supervisor = plan.powerLoss === true ? supervisorFor(spec) : undefined;
+  const needsNextOrder = plan.only?.some(({ breaks, steps }) => breaks.includes('EFFECT-WORKS') && steps.length > 0);
   const player = new EffectsPlayer({
     spec,
     here,
     isContained: plan.isContained,
     isPruned: plan.isPruned,
     /** A process that has served another schedule would bring its unsynced writes along. */
-    mayReuse: plan.only === null && supervisor === undefined,
+    mayReuse: (needsNextOrder ?? true) && supervisor === undefined,
     supervisor: supervisor !== undefined && 'path' in supervisor ? supervisor.path : undefined,
     /** A process can have only one supervisor, and that of `--power-loss` makes each sync a fault point. */
     watchesSqlite: supervisor === undefined && hasFaultsForSqlite(spec),
@@ -192,14 +199,18 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
   /** Whoever ends the search may not wait long for its report, so neither a run nor the clearing up may hold that back. */
   const ended = new Promise<undefined>((resolve) => signal?.addEventListener('abort', () => resolve(undefined)));
   const play = withRenumbering(plan.only ?? [], (...run) => Promise.race([player.play(...run), ended]));
-  const overdue = ended.then(() => sleep(CLEARING_MS, undefined, { ref: false }));
-  const unlessOverdue = <T>(work: Promise<T>) => (progress.hasFailure ? Promise.race([work, overdue]) : work);
+  const isOutOfBudget = () => signal?.reason === BUDGET_USED_UP;
+  const clearingMs = spec.installed.some(({ server }) => server !== undefined) ? CLEARING_MS : 0;
+  const overdue = ended.then(() => sleep(clearingMs, undefined, { ref: false }));
+  const unlessOverdue = <T>(work: Promise<T>) =>
+    progress.hasFailure && !isOutOfBudget() ? Promise.race([work, overdue]) : work;
   try {
-    const { isEnough, played } = progress;
-    const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, part, jobs, play, isEnough, played });
-    const stop = signal?.aborted === true ? { why: String(signal.reason), isBudget: false } : progress.stop;
+    const { isEnough, seen, played } = progress;
+    const following = { isEnough, seen, played, awaitsConfirmations: options.maxFailures !== undefined };
+    const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, part, jobs, play, ...following });
+    const stop = signal?.aborted === true ? { why: String(signal.reason), isBudget: isOutOfBudget() } : progress.stop;
     const tracedTree = await traced(tree, { journal, jobs }, (schedule, root, record) =>
-      play(schedule, root, true, record),
+      play(schedule, root, 'confirm', record),
     );
     const whyNoPowerLoss = supervisor !== undefined && 'whyNot' in supervisor ? supervisor.whyNot : undefined;
     const { result, schedules } = resultOf(plan, tracedTree, stop, whyNoPowerLoss, replayed);

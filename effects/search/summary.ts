@@ -5,6 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import type { Point } from '../../harness/search/tree.ts';
+import { excerpt } from '../../model/excerpt.ts';
 import { explain } from '../advice/explanation.ts';
 import { changeText } from '../advice/failure-context.ts';
 import { withClockStepsJoined, withoutQueries } from '../advice/shown-events.ts';
@@ -22,7 +23,6 @@ import { type History, hasSucceeded, inOrderOfBeginning } from '../history/histo
 import { jobTimesIn } from '../history/job-times.ts';
 import { deliveriesIn } from '../history/jobs.ts';
 import { BACKGROUND, kindOfCall, lanesOf } from '../history/lanes.ts';
-import { newsIn } from '../history/news.ts';
 import { edgeAt, exchangeAt, parsePoint, statementAt } from '../history/points.ts';
 import { endOfTransaction, hasChangedRows, hasWritten } from '../history/statements.ts';
 import { isClockStep } from '../history/time.ts';
@@ -41,11 +41,29 @@ const SILENT_SECOND_WORKER =
 
 const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
 
+function scrubberOf(context: RunContext): Scrub {
+  const hideSecrets = context.deployment.credentials.hiding(context.nonce);
+  return (text) => context.scrubbed(hideSecrets(text));
+}
+
+/** Only a violation has a trace, so one is made up. */
+export const traceOfPass = (context: RunContext, history: History): Run['story'] =>
+  explanationOf(context, history, [{ rule: 'EFFECT-WORKS', name: null, text: '' }], scrubberOf(context)).story;
+
+/** What a service has printed, or else the innermost error with which one has responded. */
+export function lastErrorIn(context: RunContext): string | undefined {
+  const scrubbed = scrubberOf(context);
+  const failed = callsIn(context.events).findLast(({ status = 0, text }) => status >= 500 && text);
+  const error =
+    stderrOf(context, []) ??
+    (failed && `${excerpt(scrubbed(failed.text ?? '').replace(/\s+/g, ' '))} (${failed.receiver ?? failed.to})`);
+  return error && scrubbed(error);
+}
+
 export function summaryOf(context: RunContext, recording: Recording, history: History): Run {
   const { spec, time, scheduler, isFaultless } = context;
   const { databases } = context.deployment;
-  const hideSecrets = context.deployment.credentials.hiding(context.nonce);
-  const scrubbed: Scrub = (text) => context.scrubbed(hideSecrets(text));
+  const scrubbed = scrubberOf(context);
 
   const verdict = check(spec, history);
   const problem = problemOf(context, history, verdict.violations);
@@ -57,8 +75,6 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
   const warnings = violations.length > 0 ? [] : warningsOf(context, recording, verdict.warnings);
   const { found, missed } = context.lookups.all;
   const unknownTimerReads = [...context.provider.unknownReads].flatMap(([read, isOfTimer]) => (isOfTimer ? read : []));
-  const hasOnlyHung =
-    history.limit?.kind === 'time' && violations.length > 0 && violations.every(({ rule }) => rule === 'EFFECT-ENDS');
 
   return {
     points: pointsOf(context, recording),
@@ -70,7 +86,6 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     exercised: [...verdict.exercised],
     writers: writersIn(spec, history, context.faults.firstTriedAt, context.polls.isPoll),
     ...explanationOf(context, history, violations, scrubbed),
-    hasHung: hasOnlyHung,
     unjudged: problem === undefined ? null : scrubbed(problem.message),
     blame: problem?.fault ?? null,
     warnings: [...new Set([...databases.flatMap((each) => each.warnings), ...warnings])].map(scrubbed),
@@ -97,9 +112,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     ...((hasWorker(spec) || spec.isSystem) && workerFactsOf(context, history)),
     ...(spec.isSystem && { workerStatements: pointsOfTimers(context) }),
     ...(context.path.outlasted.size > 0 && { hasOutlastedOutage: true }),
-    ...(scheduler.isVirtual && {
-      time: { jumpMs: time?.jumpMs, turnMs: time?.turnMs, hasSkipped: maySkipMatter(context, violations) },
-    }),
+    ...(scheduler.isVirtual && { time: { jumpMs: time?.jumpMs, turnMs: time?.turnMs } }),
   };
 }
 
@@ -116,17 +129,6 @@ function firstOfEachCase(violations: readonly Violation[]): readonly Violation[]
   return violations
     .filter((violation) => violations.find((each) => idOf(each) === idOf(violation)) === violation)
     .toSorted((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule));
-}
-
-/**
- * Whether a step past a timer may have changed the outcome. It cannot have caused a double if nothing has happened since. But it may
- * have kept the program from doing what is missing.
- */
-function maySkipMatter({ scheduler: { firstSkipAt }, events }: RunContext, violations: readonly Violation[]): boolean {
-  if (firstSkipAt === undefined) return false;
-  return (
-    violations.some(({ rule }) => rule !== 'SAGA-DOUBLE') || newsIn(events.slice(firstSkipAt), new Set()).length > 0
-  );
 }
 
 /** What the search of the gaps needs to know. */

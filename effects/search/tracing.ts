@@ -8,7 +8,7 @@ import { Driver, type DriverOptions } from '../../harness/search/driver.ts';
 import { type FaultSchedule, scheduleText } from '../../harness/search/faults.ts';
 import type { TreeResult } from '../../harness/search/tree-search.ts';
 import { withJump } from './jumps.ts';
-import { caseIdOf, type Run, runSchema } from './run.ts';
+import { findingFor, type Run, runSchema } from './run.ts';
 
 type Play = (schedule: FaultSchedule, root: Run | undefined, record: string) => Promise<Run | undefined>;
 
@@ -26,8 +26,6 @@ function courseOf({ broken, ending, harms, story }: Run): unknown {
   }));
   return { broken, ending, reasonCodes: harms.map(({ reason }) => reason.code), steps };
 }
-
-const findingFor = (caseId: string, { harms }: Run) => harms.find((each) => caseIdOf(each) === caseId);
 
 export async function traced(tree: TreeResult<Run>, options: DriverOptions, play: Play): Promise<TreeResult<Run>> {
   /** This driver runs the replays side by side, and keeps each in the journal, so that a merge of shards finds it there. */

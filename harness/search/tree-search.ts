@@ -1,8 +1,9 @@
 /** The strategy that searches a tree of faults breadth first: no fault, every single fault, pairs, then seeded samples of three. */
+import { setImmediate } from 'node:timers/promises';
 import type * as z from 'zod';
-import { confirmed, Driver, type DriverOptions, type Strategy } from './driver.ts';
+import { type ConfirmationOptions, Confirmations, type Sighting } from './confirmations.ts';
+import { Driver, type DriverOptions, type Strategy } from './driver.ts';
 import { type FaultSchedule, scheduleText } from './faults.ts';
-import { pooled } from './pooled.ts';
 import type { Schedule } from './saved.ts';
 import { shrunkSchedule } from './shrink.ts';
 import {
@@ -28,25 +29,25 @@ export interface TreePlan {
   readonly seed: string;
 }
 
-export interface TreeOptions<Run extends Played> extends TreePlan, DriverOptions {
-  /**
-   * `root` is the run without faults, once it is known. `isRepeat`: an earlier play is to be confirmed. Undefined if the run
-   * was cut short, or cannot be had.
-   */
-  play(schedule: FaultSchedule, root: Run | undefined, isRepeat: boolean): Promise<Run | undefined>;
+/** Why a schedule is played: for the first time, since its first play has missed a fault, or since that has failed. */
+export type Purpose = 'search' | 'reach' | 'confirm';
+
+export interface TreeOptions<Run extends Played> extends TreePlan, DriverOptions, ConfirmationOptions<Run> {
+  /** `root` is the run without faults, once it is known. Undefined if the run was cut short, or cannot be had. */
+  play(schedule: FaultSchedule, root: Run | undefined, purpose: Purpose): Promise<Run | undefined>;
   /** The single faults that pruning keeps; by default all. */
   readonly prunedSingles?: (schedules: readonly FaultSchedule[], root: Run) => readonly FaultSchedule[];
   readonly comesLast?: ComesLast;
   /** Reads a run back from the journal. */
   readonly runSchema: z.ZodType<Run>;
-  /** A failure that may be the machine's fault counts only if a second play fails too. Otherwise it is `withdrawn`. */
-  readonly doubt?: { applies(run: Run): boolean; withdrawn(run: Run): Run } | undefined;
   /** Of the schedules that break one rule, those that are worth showing; at least one. */
   readonly telling?: (label: string, failing: readonly Node<Run>[]) => readonly Node<Run>[];
   /** Played in place of the tree, after the run without faults. */
   readonly only?: readonly FaultSchedule[];
   /** True once no further schedule should begin. What has failed is still shrunk and confirmed. */
   readonly isEnough?: () => boolean;
+  /** One more failure may be enough, so no schedule begins while one is being confirmed. */
+  readonly awaitsConfirmations?: boolean;
   readonly played?: (node: Node<Run>, done: number, planned: number) => void;
 }
 
@@ -59,8 +60,7 @@ export interface Level<Run extends Played> {
   readonly nodes: readonly Node<Run>[];
 }
 
-export interface TreeFailure<Run extends Played> extends Node<Run> {
-  readonly label: string;
+export interface TreeFailure<Run extends Played> extends Sighting<Run> {
   /** How many schedules of the search broke it. */
   readonly count: number;
   /** How many plays of this schedule broke it, and how many there were. */
@@ -69,24 +69,25 @@ export interface TreeFailure<Run extends Played> extends Node<Run> {
 
 export interface TreeResult<Run extends Played> {
   readonly levels: readonly Level<Run>[];
-  /** One for each label, with the shortest schedule that breaks it reliably. */
+  /** One for each label that was confirmed, with the shortest schedule that breaks it reliably. */
   readonly failures: readonly TreeFailure<Run>[];
+  /** One for each other label that a schedule has broken: the search was ended before it could be confirmed. */
+  readonly unconfirmed: readonly Sighting<Run>[];
+  /** The first plays whose failure did not happen again. `levels` has the later plays in their place. */
+  readonly unrepeated: readonly Sighting<Run>[];
 }
-
-/** The numbers of the further plays of a failure. */
-const REPLAYS = [1, 2];
-/** So many schedules of one label are tried for one that fails every time. */
-const CANDIDATES = 3;
 
 export async function searchTree<Run extends Played>(options: TreeOptions<Run>): Promise<TreeResult<Run>> {
   const driver = new Driver(options);
   const tree = new TreeStrategy(driver, options);
   const failures = await driver.search(tree);
-  return { levels: tree.levels, failures };
+  const unconfirmed = tree.firstSightings.filter(({ label }) => !failures.some((each) => each.label === label));
+  return { levels: tree.levels, failures, unconfirmed, unrepeated: tree.confirmations.unrepeated };
 }
 
 class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<Run>> {
   readonly levels: Level<Run>[] = [];
+  readonly confirmations: Confirmations<Run>;
   private readonly driver: Driver;
   private readonly options: TreeOptions<Run>;
   private readonly runs = new Map<string, Promise<Run | undefined>>();
@@ -94,28 +95,33 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
   constructor(driver: Driver, options: TreeOptions<Run>) {
     this.driver = driver;
     this.options = options;
+    this.confirmations = new Confirmations((schedule, number) => this.node(schedule, number), options);
   }
 
   async explore(): Promise<readonly string[]> {
     await this.playLevel(0, 1, [[]]);
     if (this.root !== undefined) await this.grow(this.root);
-    return [...new Set(this.nodes.flatMap(({ run }) => run.broken))];
+    return this.firstSightings.map(({ label }) => label);
   }
 
+  /** The plainest schedule need not be the one that was met first. It is shown only if it is confirmed too. */
   async examine(label: string): Promise<TreeFailure<Run> | undefined> {
+    const { confirmations, options } = this;
     const fails = ({ run }: Node<Run>) => run.broken.includes(label);
     const failing = this.nodes.filter(fails);
-    const candidates = steadiestFirst(this.options.telling?.(label, failing) ?? failing).slice(0, CANDIDATES);
-    const replay = ({ schedule }: Node<Run>) => pooled(REPLAYS, 1, (play) => this.node(schedule, play));
-    const best = await confirmed(this.shortest(candidates, fails), replay, fails);
-    return (
-      best && {
-        ...best.candidate,
-        label,
-        count: failing.length,
-        reproduced: [1 + best.failing.length, 1 + best.replays],
-      }
-    );
+    const [plainest] = steadiestFirst(options.telling?.(label, failing) ?? failing);
+    const again = plainest && (await confirmations.repeat(await this.shortest(plainest.schedule, fails)));
+    const shown = again !== undefined && fails(again) ? again : confirmations.confirmed.find(fails);
+    if (shown === undefined) return undefined;
+    const { schedule, run, plays } = shown;
+    return { schedule, run, label, count: failing.length, reproduced: [2, plays] };
+  }
+
+  get firstSightings(): readonly Sighting<Run>[] {
+    const byLabel = new Map<string, Sighting<Run>>();
+    for (const node of this.nodes)
+      for (const label of node.run.broken) if (!byLabel.has(label)) byLabel.set(label, { ...node, label });
+    return [...byLabel.values()];
   }
 
   private get nodes(): readonly Node<Run>[] {
@@ -156,15 +162,13 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
   };
 
   private async playLevel(faults: number, possible: number, planned: readonly FaultSchedule[]): Promise<void> {
-    const { isEnough, played, comesLast } = this.options;
+    const { isEnough, played, comesLast, awaitsConfirmations } = this.options;
     let done = 0;
     const nodes = await this.driver.each(inTurns(planned, comesLast), async (schedule) => {
+      /** After a turn of the event loop, `played` has heard of the result. */
+      if (awaitsConfirmations === true) await this.confirmations.underway.then(() => setImmediate());
       if (faults > 0 && isEnough?.() === true) return undefined;
-      let node = await this.node(schedule, 0);
-      /** Calls that race may come in another order, so a fault that was missed gets a second chance. */
-      if (node !== undefined && !isReached(node) && node.run.broken.length === 0)
-        node = (await this.node(schedule, 'again')) ?? node;
-      node &&= await this.beyondDoubt(node);
+      const node = await this.confirmations.settle(this.reached(schedule));
       if (node !== undefined) played?.(node, ++done, planned.length);
       return node;
     });
@@ -179,38 +183,39 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
     });
   }
 
-  private async beyondDoubt(node: Node<Run>): Promise<Node<Run> | undefined> {
-    const { doubt } = this.options;
-    if (doubt?.applies(node.run) !== true) return node;
-    const again = await this.node(node.schedule, 1);
-    if (again === undefined) return undefined;
-    return again.run.broken.length > 0 ? again : { ...node, run: doubt.withdrawn(node.run) };
+  /** Calls that race may come in another order, so a fault that was missed gets a second chance. */
+  private async reached(schedule: FaultSchedule): Promise<Node<Run> | undefined> {
+    const node = await this.node(schedule, 0);
+    if (node === undefined || isReached(node) || node.run.broken.length > 0) return node;
+    return this.node(schedule, 'again');
   }
 
   /** Up to pairs the first failure is the shortest, because every single fault was tried. */
-  private async *shortest(nodes: readonly Node<Run>[], fails: (node: Node<Run>) => boolean): AsyncGenerator<Node<Run>> {
-    for (let best of nodes) {
-      const stillFails = async (candidate: Schedule) => {
-        /** Shrinking brings in no other fault. */
-        const node = await this.node(candidate.steps as FaultSchedule, 0);
-        if (node === undefined || !fails(node)) return undefined;
-        best = node;
-        return candidate;
-      };
-      if (best.schedule.length > 2 && this.options.only === undefined)
-        await shrunkSchedule({ scenario: null, steps: best.schedule }, () => [], stillFails);
-      yield best;
-    }
+  private async shortest(schedule: FaultSchedule, fails: (node: Node<Run>) => boolean): Promise<FaultSchedule> {
+    let best = schedule;
+    const stillFails = async (candidate: Schedule) => {
+      /** Shrinking brings in no other fault. */
+      const node = await this.node(candidate.steps as FaultSchedule, 0);
+      if (node === undefined || !fails(node)) return undefined;
+      best = node.schedule;
+      return candidate;
+    };
+    if (schedule.length > 2 && this.options.only === undefined)
+      await shrunkSchedule({ scenario: null, steps: schedule }, () => [], stillFails);
+    return best;
   }
 
   private async node(schedule: FaultSchedule, play: number | 'again'): Promise<Node<Run> | undefined> {
     const { options, driver, runs } = this;
     const key = `play ${play} of ${scheduleText(schedule)}`;
     const root = schedule.length === 0 ? undefined : this.root;
+    const purposeOfRepeat = play === 'again' ? 'reach' : 'confirm';
     if (!runs.has(key))
       runs.set(
         key,
-        driver.once({ key, schema: options.runSchema }, () => options.play(schedule, root, play !== 0)),
+        driver.once({ key, schema: options.runSchema }, () =>
+          options.play(schedule, root, play === 0 ? 'search' : purposeOfRepeat),
+        ),
       );
     const run = await runs.get(key);
     return run && { schedule, run };

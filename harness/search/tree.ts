@@ -159,7 +159,8 @@ export function inTurns(schedules: readonly FaultSchedule[], comesLast?: ComesLa
 }
 
 export const isRace = ({ fault }: Injection): boolean => faultNamed(fault).isConcurrent === true && fault !== 'rival';
-const isTimed = (step: Injection): boolean => isRace(step) || step.fault === 'hang-up' || step.fault === 'kill-during';
+export const isTimed = (step: Injection): boolean =>
+  isRace(step) || step.fault === 'hang-up' || step.fault === 'kill-during';
 
 /** Of failing schedules, one that needs no luck comes before a free race that is no shorter. */
 export function steadiestFirst<Run extends Played>(nodes: readonly Node<Run>[]): readonly Node<Run>[] {

@@ -117,7 +117,10 @@ export function aboutOf(report: Report): readonly Named[] {
           .slice(1)
           .flatMap(({ faults, ran, planned }) => playedOf(`${DEPTH_FACT} ${faults}`, ran, planned)),
         ...partyFacts(report.result),
-        ...warningFacts([...oddities, ...(role === 'party' ? cases.flatMap(({ warning }) => warning ?? []) : [])]),
+        ...warningFacts([
+          ...oddities,
+          ...(role === 'party' || role === 'effects' ? cases.flatMap(({ warning }) => warning ?? []) : []),
+        ]),
         ...unseen.map((each) => named('not seen', each)),
       ];
     }

@@ -1,5 +1,5 @@
 /** The result of `finality test` as text: the facts of a suite or a search, and under --verbose every clause. */
-import type { ConformanceResult, RandomResult, SearchResult } from '../../properties/results/result.ts';
+import type { CaseResult, ConformanceResult, RandomResult, SearchResult } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import { checksOf, conclusionOf } from '../checks.ts';
 import { clauseWhy } from '../conformance-checks.ts';
@@ -44,6 +44,7 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
     ),
   ];
   const details = [
+    ...(search === undefined ? [] : cases.flatMap((each) => unconfirmedRunLines(each, paint))),
     paint.bold('Clauses'),
     ...indented(clauseLines(result)),
     ...(skipped.length === 0 ? [] : ['', paint.bold('Skipped')]),
@@ -59,6 +60,12 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
   const caveat = caveats.length === 0 ? undefined : `but ${caveats.join(', and ')}`;
   const beside = isReplay ? REPLAYED[conclusionOf(checks)] : caveat;
   return framed({ checks, facts, hasAllFacts: party?.lines !== undefined, details, beside }, paint, isVerbose);
+}
+
+function unconfirmedRunLines({ id, verdict, schedule }: CaseResult, paint: Paint): readonly string[] {
+  if (verdict.verdict === 'failed' || schedule.length === 0) return [];
+  const steps = schedule.flatMap(({ text }, index) => labelled(`${index + 1}`, 5, wrapped(text, 100)));
+  return [paint.bold(`The run that failed ${oneLine(id)} once`), ...indented(steps), ''];
 }
 
 const isOfSink = ({ role }: ConformanceResult): boolean => role === 'sink' || role === 'hooks';

@@ -33,7 +33,7 @@ async function replayed(file: object, schedule: FaultSchedule): Promise<readonly
   try {
     const root = await player.play([], undefined);
     const broken: unknown[] = [];
-    while (broken.length < REPLAYS) broken.push((await player.play(schedule, root, true))?.broken);
+    while (broken.length < REPLAYS) broken.push((await player.play(schedule, root))?.broken);
     return broken;
   } finally {
     await player.close();

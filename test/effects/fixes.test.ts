@@ -22,6 +22,7 @@ const WITH_TWINS = [
   'stores/failing-writes.full',
   'stores/ports.full',
   'stores/xa.full',
+  'systems/confirmation.full',
   'systems/twins.full',
   'webhooks.slow',
   'workers/jobs.full',

@@ -65,10 +65,13 @@ describe('a hang under a fault', () => {
     expect((await tested(script('', { limits, ...faults }), { schedule })).text).toContain('FIXED');
   });
 
-  it('that does not happen again is not judged', async () => {
+  it('that does not happen again is a warning', async () => {
     const run = `${CHARGE} && exit; mkdir ${join(folder, 'once')} && sleep infinity; exit 75`;
     const { exitCode, text } = await tested(script('', { run, limits }));
-    expect([exitCode, flat(text)]).toEqual([2, expect.stringContaining('once, and not again')]);
+    expect([exitCode, flat(text)]).toEqual([
+      0,
+      expect.stringMatching(/Warning.*once, and not again.*the program hangs/),
+    ]);
   });
 
   it('is none while the outage that the program waits out still lasts', async () => {

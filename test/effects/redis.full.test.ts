@@ -27,7 +27,7 @@ it.each<[string, string, FaultName, string, string]>([
   const { result, text } = await tested(locker({ STYLE }, [fault]), { failFast: true, jobs: 1 });
   expect([failedIn(result), reasonIn(result, rule)], text).toEqual([[rule], reason]);
   expect(flat(text)).toContain(`redis(${command})`);
-  expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced).toEqual([3, 3]);
+  expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced).toEqual([2, 2]);
 });
 
 it.each([

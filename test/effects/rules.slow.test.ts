@@ -86,7 +86,7 @@ describe('a faulty program', () => {
       const { finding } = result.cases.find(({ id }) => id === fails[0]) ?? {};
       expect(finding?.cause).toMatch(cause);
       if (MUTANT in REASONS) expect(reasonIn(result, fails[0] ?? '')).toBe(REASONS[MUTANT]);
-      expect(finding?.reproduced).toEqual([3, 3]);
+      expect(finding?.reproduced).toEqual([2, 2]);
     },
   );
 

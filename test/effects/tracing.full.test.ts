@@ -27,7 +27,7 @@ function replayed(file: object, fault: string, at = 'buy/request#1') {
 async function failureOf(file: object, fault = 'repeat', at?: string) {
   const { result, text } = await replayed(file, fault, at);
   const { finding, schedule } = result.cases.find((each) => each.finding) ?? expect.fail(text);
-  expect(finding?.reproduced).toEqual([3, 3]);
+  expect(finding?.reproduced).toEqual([2, 2]);
   return {
     change: finding?.cause.split('. In a replay, stamp last went ')[1],
     steps: schedule.map((step) => step.text),

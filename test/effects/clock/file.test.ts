@@ -5,9 +5,10 @@ import { keyLifetimeAt } from '../../../effects/file/lifetimes.ts';
 import { specOf } from '../../../effects/reader/defaults.ts';
 import { readSpec } from '../../../effects/reader/read.ts';
 import { effortOf } from '../../../effects/search/effort.ts';
-import { Jumps } from '../../../effects/search/jumps.ts';
+import { confirmShortestJump, searchJumps } from '../../../effects/search/jumps.ts';
 import type { Run } from '../../../effects/search/run.ts';
 import { scopeOf } from '../../../effects/search/scope.ts';
+import type { FaultSchedule } from '../../../harness/search/faults.ts';
 import { formOfFile } from '../../../runs/fingerprints/test-form.ts';
 import { seedOr } from '../../search.ts';
 import { only, script } from '../tested.ts';
@@ -63,17 +64,19 @@ it('says each jump so that it can be read back', () => {
 });
 
 it('finds the least jump that outlasts a lease, also if the caller gives up later', async () => {
-  const jumps = new Jumps();
   const law = fc.asyncProperty(
     fc.integer({ min: 1_000, max: DAY }),
     fc.integer({ min: 7, max: 100 }),
     async (lease, times) => {
-      const run = await jumps.play([{ at: `${lease} ${times}`, fault: 'time-passes' }], async ([step]) => {
+      const schedule: FaultSchedule = [{ at: 'charge.do#1', fault: 'time-passes' }];
+      const play = async ([step]: FaultSchedule) => {
         const jumpMs = step?.ms ?? 2 * DAY;
         const turnMs = jumpMs >= times * lease ? times * lease : undefined;
         const broken = jumpMs > lease && turnMs === undefined ? ['twice'] : [];
         return { broken, harms: broken.map(() => ({ rule: 'SAGA-DOUBLE' })), time: { jumpMs, turnMs } } as Run;
-      });
+      };
+      const failed = await searchJumps(schedule, play);
+      const run = await confirmShortestJump(schedule, failed?.time?.jumpMs ?? 0, play, play);
       expect(run?.time?.jumpMs).toBe(JUMPS.find((each) => each > lease));
     },
   );

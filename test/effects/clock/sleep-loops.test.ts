@@ -40,6 +40,12 @@ test('sleeps are followed after a jump of any length, and not during it', () => 
   expect(loops.step(LONG_STEP_MS, [sleep(5_000)])).toBe(5_000);
 });
 
+test('an exact run follows them in a jump too, for the length of a horizon', () => {
+  const loops = loopsOf({ time: { isJumping: true }, grain: 'exact' });
+  const steps = [1, 2, 3].map(() => loops.step(3_600_000, [sleep(300_000)]));
+  expect(steps).toEqual([300_000, 300_000, 3_600_000]);
+});
+
 test('only the sleeps that last to the end of the run without faults count as idle', () => {
   const loops = loopsOf({ root: undefined, faults: { injectedCount: 0, firstTriedAt: 0 } });
   const poll = sleep(2_000, 2);

@@ -9,30 +9,17 @@ import { childrenOf } from '../../../harness/search/tree.ts';
 import type { EffectsOptions, EffectsTested } from '../../../runs/library/effects.ts';
 import { EFFECTS } from '../../../runs/roles.ts';
 import type { Journal } from '../../../sims/run/journal.ts';
-import { sizeOf } from '../../search.ts';
 import { failedIn, flat, tester } from '../tested.ts';
 import { type Batch, type KnownFault, namesHarmOf, type Runner, runnerOf, type Twin, withPorts } from './batches.ts';
 import { type Caught, caughtBy, savedFailureOf } from './caught-by.ts';
 
-/** The harness confirms a failure by two more runs. Those are repeats, so only `.ci/search` makes them. */
-const CONFIRMS: boolean = sizeOf({ sample: false, whole: true });
-
 /** The key of a run in the journal of `harness/search/tree-search.ts`. */
 const keyOfFirstRun = (schedule: FaultSchedule): string => `play 0 of ${scheduleText(schedule)}`;
 
-/**
- * Unless `CONFIRMS` is set, this journal answers a request to confirm a run with that run. A hang is always run again, since a busy
- * machine may be its cause.
- */
-function journalIn(runs: Map<string, Run>): Journal {
-  return {
-    keep: (key, run) => void runs.set(key, runSchema.parse(run)),
-    recalled(key) {
-      const first = runs.get(key.replace(/^play \d+ of /, 'play 0 of '));
-      return CONFIRMS || first?.hasHung ? undefined : first;
-    },
-  };
-}
+const journalIn = (runs: Map<string, Run>): Journal => ({
+  keep: (key, run) => void runs.set(key, runSchema.parse(run)),
+  recalled: () => undefined,
+});
 
 /** The single faults that a search plans from the run without faults. */
 const planFrom = (root: Run): string[] =>

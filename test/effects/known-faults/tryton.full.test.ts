@@ -13,7 +13,7 @@ const { run, expectCaught } = replayerOf(TRYTON);
 function expectWrongStock({ result, text }: EffectsTested): void {
   const rule = 'EFFECT-INVARIANT.closed-stock-is-right';
   expect([failedIn(result), reasonIn(result, rule)], text).toEqual([[rule], 'seen/overlap']);
-  if (IS_SEARCH) expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced, text).toEqual([3, 3]);
+  if (IS_SEARCH) expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced, text).toEqual([2, 2]);
 }
 
 /** Each job sets up a database of its own, which takes minutes. */

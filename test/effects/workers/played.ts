@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { readSpec } from '../../../effects/reader/read.ts';
 import { EffectsPlayer } from '../../../effects/search/player.ts';
 import type { Run } from '../../../effects/search/run.ts';
-import type { FaultName } from '../../../harness/search/faults.ts';
+import type { FaultName, FaultSchedule } from '../../../harness/search/faults.ts';
 import type { EffectsFile } from '../../../runs/roles.ts';
 import { CAN_CONTAIN } from '../tested.ts';
 import { PROGRAMS } from './files.ts';
@@ -13,10 +13,14 @@ export async function played(file: EffectsFile, fault?: FaultName, at = 'pay/cha
   const read = readSpec(file);
   if (!read.ok) throw new Error(JSON.stringify(read));
   const player = new EffectsPlayer({ spec: read.value, here: PROGRAMS, isContained: CAN_CONTAIN });
+  const play = async (schedule: FaultSchedule, root?: Run) => {
+    const run = await player.play(schedule, root);
+    return run?.broken.length ? player.play(schedule, root, 'confirm') : run;
+  };
   try {
-    const root = await player.play([], undefined);
+    const root = await play([]);
     expect(root).toMatchObject({ broken: [], unjudged: null });
-    const run = fault === undefined ? root : await player.play([{ at, fault }], root);
+    const run = fault === undefined ? root : await play([{ at, fault }], root);
     if (run === undefined) throw new Error('the run was ended');
     expect(run.unjudged).toBeNull();
     expect(run.struck).toHaveLength(fault === undefined ? 0 : 1);

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { type FaultName, type FaultSchedule, scheduleText } from '../../../harness/search/faults.ts';
 import { Injector } from '../../../harness/search/injector.ts';
 import { type Played, playedSchema } from '../../../harness/search/tree.ts';
-import { searchTree, type TreeOptions, type TreeResult } from '../../../harness/search/tree-search.ts';
+import { type Purpose, searchTree, type TreeOptions, type TreeResult } from '../../../harness/search/tree-search.ts';
 import type { Journal } from '../../../sims/run/journal.ts';
 import { seedOr } from '../../search.ts';
 
@@ -83,7 +83,7 @@ describe('the tree search', () => {
       const shortest = all.find((schedule) => run(subject, schedule).broken.length > 0);
       const { failures } = await search(subject);
       expect(failures.map(({ schedule }) => schedule.length)).toEqual(shortest === undefined ? [] : [shortest.length]);
-      for (const { reproduced } of failures) expect(reproduced).toEqual([3, 3]);
+      for (const { reproduced } of failures) expect(reproduced).toEqual([2, 2]);
     }));
 
   it('plays no schedule twice, reaches every fault, and never extends a failure', () =>
@@ -177,17 +177,45 @@ describe('a failure', () => {
     ]);
   });
 
-  it('that depends on timing is reported with how often it failed', async () => {
-    let plays = 0;
-    const subject: Subject = { calls: 1, bug: [[0, 'refused']] };
-    const play = async (schedule: FaultSchedule) => {
-      const played = run(subject, schedule);
-      return played.broken.length > 0 && ++plays === 2 ? { ...played, broken: [] } : played;
+  /** Two calls with this fault each. `fails` is asked at each play of a schedule with a fault. */
+  function withOneFault(fault: FaultName, fails: (purpose: Purpose) => boolean | undefined, jobs = 1) {
+    const play = async (schedule: FaultSchedule, _: unknown, purpose: Purpose) => {
+      const injector = new Injector(schedule);
+      for (const call of ['one', 'other']) injector.at(call, [fault]);
+      const isBroken = schedule.length > 0 && fails(purpose);
+      const { points, struck } = injector;
+      const played = { points, struck, broken: isBroken ? ['BUG'] : [], unjudged: null, ending: '', history: '' };
+      return isBroken === undefined ? undefined : played;
     };
-    expect((await search(subject, { depth: 1, play })).failures[0]?.reproduced).toEqual([2, 3]);
+    return search({ calls: 0, bug: [] }, { depth: 1, play, jobs });
+  }
+
+  it.each([1, 2])('is confirmed once for all schedules with its cause, on %d jobs', async (jobs) => {
+    const purposes: Purpose[] = [];
+    const { failures } = await withOneFault('refused', (purpose) => purposes.push(purpose) > 0, jobs);
+    expect(purposes.toSorted()).toEqual(['confirm', 'search', 'search']);
+    expect(failures).toMatchObject([{ count: 2, reproduced: [2, 2] }]);
   });
 
-  it('is still confirmed when the budget has ended the search', async () => {
+  it('that does not repeat is kept beside the result, and does not excuse the next one', async () => {
+    const verdicts = [true, false, true, true];
+    expect(await withOneFault('refused', () => verdicts.shift())).toMatchObject({
+      unrepeated: [{ label: 'BUG', schedule: [{ at: 'one#1' }] }],
+      failures: [{ count: 1, schedule: [{ at: 'other#1' }] }],
+    });
+  });
+
+  it('in a free race gets further tries, and is reported with how often it failed', async () => {
+    const verdicts = [true, false, true, false];
+    expect((await withOneFault('overlap', () => verdicts.shift())).failures[0]?.reproduced).toEqual([2, 3]);
+  });
+
+  it('that cannot be played again stays unconfirmed', async () => {
+    const result = await withOneFault('refused', (purpose) => purpose === 'search' || undefined);
+    expect(result).toMatchObject({ failures: [], unrepeated: [], unconfirmed: [{ label: 'BUG' }] });
+  });
+
+  it('is still confirmed when no further schedule may begin', async () => {
     let plays = 0;
     const subject: Subject = { calls: 2, bug: [[0, 'kill-after']] };
     const { levels, failures } = await search(subject, { isEnough: () => plays > 1, played: () => plays++ });
@@ -196,7 +224,7 @@ describe('a failure', () => {
       [8, 1],
       [0, 0],
     ]);
-    expect(failures[0]?.reproduced).toEqual([3, 3]);
+    expect(failures[0]?.reproduced).toEqual([2, 2]);
   });
 });
 

@@ -1,0 +1,100 @@
+/**
+ * The rule by which a failure of the tree search counts. The search may play in a cheap way, as on a system that has served other
+ * schedules. So the first schedule with each *cause* is played once more with all care, and that play stands in place of the first.
+ * Later schedules with a confirmed cause are only counted.
+ */
+import type { FaultSchedule } from './faults.ts';
+import { isTimed, type Node, type Played } from './tree.ts';
+
+export interface ConfirmationOptions<Run extends Played> {
+  /** What is wrong in this run, each in words that are equal for one cause. By default, its labels. */
+  readonly causesOf?: (run: Run) => readonly string[];
+  /** Told of a failure with a new cause, before it is confirmed. */
+  readonly seen?: (node: Node<Run>) => void;
+}
+
+/** A run that has broken this label. */
+export interface Sighting<Run extends Played> extends Node<Run> {
+  readonly label: string;
+}
+
+export interface Repeat<Run extends Played> extends Node<Run> {
+  /** How often its schedule was played in all. */
+  readonly plays: number;
+}
+
+/** The harness does not decide who wins a free race, so that gets so many chances to fail again. */
+const TRIES_OF_RACE = 3;
+
+/** `number` counts the careful plays of the schedule, from 1. */
+type Replay<Run extends Played> = (schedule: FaultSchedule, number: number) => Promise<Node<Run> | undefined>;
+
+export class Confirmations<Run extends Played> {
+  /** The careful plays that have failed. */
+  readonly confirmed: Repeat<Run>[] = [];
+  /** What has failed once, and not in the careful play. */
+  readonly unrepeated: Sighting<Run>[] = [];
+  /** Resolves when all failures that were seen so far have been dealt with. */
+  underway: Promise<unknown> = Promise.resolve();
+  private readonly confirmedCauses = new Set<string>();
+  private readonly replay: Replay<Run>;
+  private readonly options: ConfirmationOptions<Run>;
+  /** Resolves when all schedules that have begun so far have their results. */
+  private begun: Promise<unknown> = Promise.resolve();
+
+  constructor(replay: Replay<Run>, options: ConfirmationOptions<Run>) {
+    this.replay = replay;
+    this.options = options;
+  }
+
+  /**
+   * Takes the first play of a schedule as it begins, and returns the play that stands. A failure waits for the schedules that have begun
+   * before it, so the same ones are confirmed with any number of jobs.
+   */
+  settle(firstPlay: Promise<Node<Run> | undefined>): Promise<Node<Run> | undefined> {
+    const earlier = this.begun;
+    const settled = firstPlay.then((node) => {
+      if (node === undefined || !this.hasNewCause(node)) return node;
+      this.options.seen?.(node);
+      const confirming = earlier.then(() => (this.hasNewCause(node) ? this.confirm(node) : node));
+      this.underway = afterBoth(this.underway, confirming);
+      return confirming;
+    });
+    this.begun = afterBoth(earlier, settled);
+    return settled;
+  }
+
+  /** The careful play of a schedule that has failed. Undefined if the search was ended first. */
+  async repeat(schedule: FaultSchedule): Promise<Repeat<Run> | undefined> {
+    const tries = schedule.some(isTimed) ? TRIES_OF_RACE : 1;
+    for (let number = 1; ; number++) {
+      const again = await this.replay(schedule, number);
+      if (again === undefined) return undefined;
+      if (again.run.broken.length > 0 || number === tries) return { ...again, plays: 1 + number };
+    }
+  }
+
+  private async confirm(first: Node<Run>): Promise<Node<Run>> {
+    const again = await this.repeat(first.schedule);
+    if (again === undefined) return first;
+    const { schedule, run } = again;
+    const missing = first.run.broken.filter((label) => !run.broken.includes(label));
+    this.unrepeated.push(...missing.map((label) => ({ ...first, label })));
+    if (run.broken.length > 0) this.confirmed.push(again);
+    const causes = [...this.causesOf(again), ...(missing.length === 0 ? this.causesOf(first) : [])];
+    for (const cause of causes) this.confirmedCauses.add(cause);
+    return { schedule, run };
+  }
+
+  private hasNewCause(node: Node<Run>): boolean {
+    return this.causesOf(node).some((cause) => !this.confirmedCauses.has(cause));
+  }
+
+  private causesOf({ run }: Node<Run>): readonly string[] {
+    return this.options.causesOf?.(run) ?? run.broken;
+  }
+}
+
+async function afterBoth(one: Promise<unknown>, other: Promise<unknown>): Promise<void> {
+  await Promise.allSettled([one, other]);
+}
