@@ -59,19 +59,20 @@ export {
   type DescribeOptions,
   describeConformance,
   describeSinkConformance,
-  type TestRunner,
 } from './runs/library/describe.ts';
-export { type DoctorOptions, doctor } from './runs/library/doctor.ts';
-export { type EffectsOptions, type EffectsTested, testEffects } from './runs/library/effects.ts';
+export type { DoctorOptions } from './runs/library/doctor.ts';
+export type { EffectsOptions, EffectsTested } from './runs/library/effects.ts';
 export type { DraftInput, Input } from './runs/library/given.ts';
+export { checkPartyLog, doctor, prove, replay, testEffects, testParty, verify } from './runs/library/on-demand.ts';
 export type { Outcome, RunOptions } from './runs/library/outcome.ts';
-export { type PartyOptions, type PartyTarget, type PartyTested, testParty } from './runs/library/party.ts';
-export { checkPartyLog, type PartyLogOptions } from './runs/library/party-log.ts';
-export { type Proof, type ProveOptions, prove } from './runs/library/prove.ts';
-export { type Replayed, type ReplayOptions, replay } from './runs/library/replay.ts';
+export type { PartyOptions, PartyTarget, PartyTested } from './runs/library/party.ts';
+export type { PartyLogOptions } from './runs/library/party-log.ts';
+export type { Proof, ProveOptions } from './runs/library/prove.ts';
+export type { Replayed, ReplayOptions } from './runs/library/replay.ts';
 export { type Simulated, type SimulateOptions, simulate, traceOfRun } from './runs/library/simulate.ts';
 export type { RoleName, TargetInput } from './runs/library/target.ts';
-export { type Verification, type VerifyOptions, verify } from './runs/library/verify.ts';
+export type { TestRunner } from './runs/library/test-runner.ts';
+export type { Verification, VerifyOptions } from './runs/library/verify.ts';
 export type { CreateParty, PartyObject, PartyReaction } from './runs/roles.ts';
 export { type Act, actSchema } from './sims/composite/act.ts';
 export { actOfDocument, profileOf } from './sims/composite/act-of-document.ts';

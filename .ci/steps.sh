@@ -53,7 +53,7 @@ main_job() {
 # Leaves the package installed in $work/empty.
 package() {
   npm pack --silent --pack-destination "$work"
-  npx publint "$work"/composite-finality-*.tgz
+  npx publint --strict "$work"/composite-finality-*.tgz
   bash scripts/try-command.sh "$work"/composite-finality-*.tgz "$work/empty"
 }
 

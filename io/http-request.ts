@@ -105,7 +105,7 @@ export async function isThere(url: string, withinMs: number): Promise<boolean> {
     return true;
   } catch (error) {
     /** It may leave a GET open. A refusal may also come too late to be read, where this process has to wait. */
-    if (!(error instanceof Error) || error.name !== 'TimeoutError') return false;
+    if (Object(error).name !== 'TimeoutError') return false;
     const { hostname, port, protocol } = address;
     return isListening({
       host: hostname.replace(/^\[|\]$/g, ''),
@@ -116,6 +116,6 @@ export async function isThere(url: string, withinMs: number): Promise<boolean> {
 
 /** Why a request came to nothing: `fetch` itself only says that it failed. */
 export function reasonOf(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  return error.cause instanceof Error && error.cause.message !== '' ? error.cause.message : error.message;
+  const { message, cause } = Object(error);
+  return cause?.message || (message ?? String(error));
 }

@@ -1,14 +1,15 @@
-/** Finds files of this package from its three forms: the sources, the compiled library, and the bundled command. */
+/** Finds files of this package from its forms: the sources, the command, and the library as ES modules or as CommonJS. */
 import { fileURLToPath } from 'node:url';
 
 export const IS_SOURCE: boolean = import.meta.url.endsWith('.ts');
 
-/** `dist/bin/`. In a bundle this module is part of a file with another name in that folder. */
-const BUNDLES = new URL(import.meta.url.endsWith('/package-files.js') ? '../bin/' : './', import.meta.url);
+export const IS_COMMONJS: boolean = /\/cjs\/library\/[^/]+$/.test(import.meta.url);
+
+/** `dist/`. Built, this module is part of a chunk in `bin/`, `library/` or `cjs/library/`. */
+const BUILD = new URL(IS_COMMONJS ? '../../' : '../', import.meta.url);
 
 /** A program or asset that the build puts beside the command. */
-export const builtFile = (name: string): string => fileURLToPath(new URL(name, BUNDLES));
+export const builtFile = (name: string): string => fileURLToPath(new URL(`bin/${name}`, BUILD));
 
 /** `path`: from the root of the package. */
-export const packaged = (path: string): string =>
-  fileURLToPath(new URL(`${IS_SOURCE ? '..' : '../..'}/${path}`, BUNDLES));
+export const packaged = (path: string): string => fileURLToPath(new URL(`${IS_SOURCE ? '.' : '..'}/${path}`, BUILD));

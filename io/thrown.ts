@@ -2,6 +2,7 @@
 import { isAbsolute, relative } from 'node:path';
 import { decoded } from '../model/lenient.ts';
 import { IS_SOURCE, packaged } from './package-files.ts';
+import { positionInSource } from './typescript/source-maps.ts';
 
 export interface Thrown {
   readonly message: string;
@@ -16,10 +17,12 @@ const FRAME = /^\s+at (?:.*? \(|async )?(file:\/\/)?(.+?)(:\d+:\d+)\)?$/;
 const OUR_FOLDERS = (IS_SOURCE ? ['io/', 'kit/', 'harness/', 'conformance/', 'runs/'] : ['dist/']).map(packaged);
 
 function ownFrame(line: string): readonly string[] {
-  const [, scheme, file = '', position] = FRAME.exec(line) ?? [];
+  const [, scheme, file = '', position = ''] = FRAME.exec(line) ?? [];
   const path = scheme === undefined ? file : decoded(file);
   const isOurs = OUR_FOLDERS.some((folder) => path.startsWith(folder));
-  return isAbsolute(path) && !isOurs && !path.includes('/node_modules/') ? [`${relative('', path)}${position}`] : [];
+  return isAbsolute(path) && !isOurs && !path.includes('/node_modules/')
+    ? [`${relative('', path)}${positionInSource(path, position)}`]
+    : [];
 }
 
 /** An ORM puts the reason of the database into `cause`. */

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { SOURCE_FOLDERS } from './arrows.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const SOURCES = [...SOURCE_FOLDERS, 'examples/a2a', 'examples/coordinator', 'examples/demo'];
+const SOURCES = [...SOURCE_FOLDERS, 'examples/a2a', 'examples/coordinator', 'examples/demo', 'scripts/build'];
 const FILES = ['index.ts', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json', 'scripts/build.mjs'];
 const BUILT = '.built-';
 /** Milliseconds after which a build of other sources is removed: no test that still uses it is running then. */
@@ -19,7 +19,7 @@ const STALE = 3_600_000;
 function digestOfSources(): string {
   const sources = SOURCES.flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-      .filter((name) => /\.(ts|c|h)$/.test(name))
+      .filter((name) => /\.(ts|mjs|c|h)$/.test(name))
       .map((name) => join(folder, name)),
   );
   const hash = createHash('sha256');

@@ -14,7 +14,7 @@ const AMBIENT_WATCH = 'model/machine/ambient.ts';
 
 /** A role under test has a folder, with its definition in `role.ts`. Other code reaches it through the list of roles. */
 const ROLE = /^(conformance\/[^/]+|effects)\//;
-const LIST_OF_ROLES = 'runs/roles.ts';
+const LISTS_OF_ROLES = ['runs/roles.ts', 'runs/role-named.ts'];
 
 /** What `reports/` may import: what results look like, but not what makes a verdict. */
 const DESCRIBES_RESULTS = /^properties\/results\/(?!verdict\.).+\.ts$/;
@@ -136,7 +136,7 @@ const RULES: readonly Rule[] = [
             const to = target(source, each);
             const role = ROLE.exec(to ?? '')?.[1];
             if (to === undefined || role === undefined || ROLE.exec(source.path)?.[1] === role) return [];
-            const isListed = source.path === LIST_OF_ROLES && to === `${role}/role.ts`;
+            const isListed = LISTS_OF_ROLES.includes(source.path) && to.endsWith('/role.ts');
             return isListed || isLent(to, source) ? [] : [`imports ${to}`];
           }),
     offenders: [

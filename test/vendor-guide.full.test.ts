@@ -1,12 +1,12 @@
 /** The vendor's guide as it is printed, in an empty project with the packed package, real vitest, and the step "Run" of the action. */
-import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { npm } from './installed.ts';
+import { packInto } from './packed.ts';
 import { blocksOf, missingFrom, runBlocks } from './page-commands.ts';
 import { Postgres, serverFolder } from './runs/queue/postgres.ts';
 
@@ -17,17 +17,8 @@ const blocks = blocksOf('docs/guides/vendor.md');
 const inherited = Object.entries(process.env).filter(([name]) => !/^(VITEST|npm_config_local_prefix)/.test(name));
 const env: NodeJS.ProcessEnv = { ...Object.fromEntries(inherited), NO_COLOR: '1', npm_config_prefer_offline: 'true' };
 
-/** Other tests may be using `dist/`, so the package is built beside it. */
 beforeAll(() => {
-  const [built, staged] = [mkdtempSync(join(root, '.built-guide-')), join(home, 'package')];
-  execFileSync(process.execPath, ['scripts/build.mjs', built], { cwd: root });
-  cpSync(built, join(staged, 'dist'), { recursive: true });
-  rmSync(built, { recursive: true });
-  cpSync(join(root, 'starters'), join(staged, 'starters'), { recursive: true });
-  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  writeFileSync(join(staged, 'package.json'), JSON.stringify({ ...manifest, scripts: {} }));
-  npm(['pack', '--silent', '--pack-destination', home], staged);
-  env.FINALITY_PACKAGE = join(home, readdirSync(home).find((name) => name.endsWith('.tgz')) ?? '');
+  env.FINALITY_PACKAGE = packInto(home);
   mkdirSync(project);
 });
 afterAll(() => rmSync(home, { recursive: true, force: true }));

@@ -2,7 +2,8 @@
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import type { FlattenedJWSInput } from 'jose';
-import { missing } from '../../harness/process/targets/own-program.ts';
+import { nativeImport } from '../../io/libraries/native.ts';
+import { missing } from '../../io/libraries/optional.ts';
 import { readDocument } from '../../model/files/document.ts';
 import { textOf } from '../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../model/input.ts';
@@ -11,7 +12,7 @@ import { type SignedText, signedTexts } from './signed-texts.ts';
 
 /** `file` has one key, as a JWK or in PEM. No problem quotes it, since it may be a private one. */
 export function readCardKey(file: string): Parsed<KeyObject> {
-  const problems = missing({ '@a2a-js/sdk': '1', jose: '6' }).map((each) => ({ ...each, pointer: '--card-key' }));
+  const problems = missing(['@a2a-js/sdk', 'jose']).map((each) => ({ ...each, pointer: '--card-key' }));
   if (problems.length > 0) return { ok: false, problems };
   try {
     return parsed(keyIn(file));
@@ -39,7 +40,7 @@ function keyIn(file: string): KeyObject {
  * is enough, since a card has two while its key is changed.
  */
 export async function textSignedWith(card: unknown, key: KeyObject): Promise<SignedText | undefined> {
-  const { flattenedVerify } = await import('jose');
+  const { flattenedVerify } = await nativeImport<typeof import('jose')>('jose');
   try {
     const { signatures } = card as { readonly signatures: readonly FlattenedJWSInput[] };
     for (const signed of await signedTexts(card as object)) {

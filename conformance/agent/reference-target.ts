@@ -1,13 +1,14 @@
 /** `builtin:reference`: the agent of examples/a2a on a port of its own, with a probe of its orders. */
 
 import { CommandedServer } from '../../harness/process/targets/commanded-server.ts';
-import { missing, ownProgram } from '../../harness/process/targets/own-program.ts';
+import { ownProgram } from '../../harness/process/targets/own-program.ts';
 import type { Target } from '../../harness/process/targets/target.ts';
 import { freePort } from '../../io/free-port.ts';
+import { missing } from '../../io/libraries/optional.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { serviceTarget } from './service-target.ts';
 
-const PACKAGES = { '@a2a-js/sdk': '1', express: '5', jose: '6', kysely: '0.28' };
+const PACKAGES = ['@a2a-js/sdk', 'express', 'jose', 'kysely'] as const;
 const MS_PER_ORDER = 300;
 /** Twelve, so that it works for some seconds if nothing stops it. */
 const ORDER = Array.from({ length: 12 }, (_, index) => `${index + 1}00 screws`).join('\n');

@@ -1,6 +1,7 @@
 /** The texts that signers make of one card. The specification and the official SDKs do not agree on it. */
 import type { AgentCard } from '@a2a-js/sdk';
 import canonicalize from 'canonicalize';
+import { nativeImport } from '../../io/libraries/native.ts';
 
 export interface SignedText {
   readonly text: string;
@@ -29,7 +30,7 @@ const NOT_RFC_8785 =
 
 /** In the order in which they are tried. */
 export async function signedTexts(served: object): Promise<readonly SignedText[]> {
-  const sdk = await import('@a2a-js/sdk');
+  const sdk = await nativeImport<typeof import('@a2a-js/sdk')>('@a2a-js/sdk');
   const { signatures: _, ...card } = served as Members;
   const bySdk = sdk.canonicalizeAgentCard(card as unknown as AgentCard);
   const known = sdk.AgentCard.toJSON(sdk.AgentCard.fromJSON(card)) as Members;

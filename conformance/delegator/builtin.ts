@@ -1,11 +1,12 @@
 /** `builtin:reference` is the delegator of examples/a2a, as a process of its own, so that it is really killed. */
 
-import { missing, ownProgram } from '../../harness/process/targets/own-program.ts';
+import { ownProgram } from '../../harness/process/targets/own-program.ts';
 import { stdioTarget } from '../../harness/process/targets/stdio.ts';
 import type { Target } from '../../harness/process/targets/target.ts';
+import { missing } from '../../io/libraries/optional.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 
-const PACKAGES = { '@a2a-js/sdk': '1', jose: '6' };
+const PACKAGES = ['@a2a-js/sdk', 'jose'] as const;
 
 export function builtinDelegator(name: string): Parsed<Target> | undefined {
   if (name !== 'builtin:reference') return undefined;

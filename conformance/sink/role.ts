@@ -20,8 +20,6 @@ import { SINK_GENERATOR } from './search/generator.ts';
 import { Trial } from './trial.ts';
 import { unseenAt } from './unseen.ts';
 
-export { HOOKS } from './hooks/suite/role.ts';
-
 export const SINK = defineRole({
   name: 'sink',
   suite: SUITE_VERSION,

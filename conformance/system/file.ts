@@ -1,6 +1,6 @@
 /** The system file: its schema, and what its parts must have in common. docs/reference/test-system.md explains it. */
 import * as z from 'zod';
-import { missing } from '../../harness/process/targets/own-program.ts';
+import { missing } from '../../io/libraries/optional.ts';
 import { actSchema } from '../../kit/contract/act.ts';
 import { bySchema, type LineOf } from '../../model/files/document.ts';
 import { type InputProblem, type Parsed, pointerOf } from '../../model/input.ts';
@@ -182,7 +182,7 @@ function* commandProblems(file: SystemFile): Generator<InputProblem> {
     const builtin = builtinIn(text);
     if (builtin === undefined) continue;
     const program = PROGRAMS.get(builtin);
-    if (program !== undefined) yield* missing(program.needs ?? {}).map((each) => ({ ...each, pointer }));
+    if (program !== undefined) yield* missing(program.needs ?? []).map((each) => ({ ...each, pointer }));
     else
       yield {
         pointer,

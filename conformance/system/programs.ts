@@ -1,16 +1,16 @@
 /** Programs of this package that a system file may start as `builtin:NAME`, and the files of the demonstration. */
 import { ownProgram } from '../../harness/process/targets/own-program.ts';
+import type { OptionalLibrary } from '../../io/libraries/optional.ts';
 
 interface Program {
   readonly source: string;
-  /** Packages that it needs, with their versions. */
-  readonly needs?: Readonly<Record<string, string>>;
+  readonly needs?: readonly OptionalLibrary[];
 }
 
-export const PROGRAMS: ReadonlyMap<string, Program> = new Map([
+export const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['coordinator', { source: 'examples/coordinator/main.ts' }],
   ['log-server', { source: 'examples/coordinator/log-server.ts' }],
-  ['demo-bank', { source: 'examples/demo/bank.mts', needs: { '@modelcontextprotocol/server': '2' } }],
+  ['demo-bank', { source: 'examples/demo/bank.mts', needs: ['@modelcontextprotocol/server'] }],
   ['demo-hotel', { source: 'examples/demo/hotel.mts' }],
   ['demo-probe', { source: 'examples/demo/probe.mts' }],
 ]);

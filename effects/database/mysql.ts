@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CouldNotRun } from '../../io/could-not-run.ts';
+import { optionalLibrary } from '../../io/libraries/optional.ts';
 import { branchIdOf } from './branches.ts';
 import type { Engine, Link } from './engine.ts';
 import { copyDatabase, copyRows, quoted, UNCHECKED } from './mysql-copy.ts';
@@ -70,10 +71,8 @@ export const MYSQL: Engine = {
   },
   stopSignal: 'SIGKILL',
   async connect({ address, user, password, tls }, database) {
-    const { createConnection } = await import('mysql2/promise').catch(() =>
-      Promise.reject(
-        new CouldNotRun('adapter', 'a database of the kind mysql needs the package mysql2: npm install mysql2'),
-      ),
+    const { createConnection } = await optionalLibrary('mysql2', () => import('mysql2/promise')).catch((error: Error) =>
+      Promise.reject(new CouldNotRun('adapter', error.message)),
     );
     const where = 'path' in address ? { socketPath: address.path } : address;
     const ssl = tls && { ssl: { ...Object(tls), verifyIdentity: tls.checkServerIdentity === undefined } };

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Process } from '../../io/launch/process.ts';
+import { realProcess } from '../../io/real-process.ts';
 import type { DatabaseKind, WrittenDatabase } from '../file/flow-schema.ts';
 import type { Account, Engine, Link, Premises } from './engine.ts';
 import { MYSQL } from './mysql.ts';
@@ -122,7 +123,7 @@ export class DatabaseServer {
     (await this.opened)?.admin.unref();
     for (const each of this.processes.filter(({ exit }) => exit === undefined)) {
       each.detach();
-      process.once('exit', () => each.exit ?? each.signal(this.engine.stopSignal));
+      realProcess.once('exit', () => each.exit ?? each.signal(this.engine.stopSignal));
     }
   }
 

@@ -1,7 +1,6 @@
 /** Values for the numbers and texts of an OpenAPI document: one that suits the name if the schema allows it, else the sampler's. */
-import { createRequire } from 'node:module';
-import type * as Sampler from 'openapi-sampler';
 import { attempt } from '../../io/launch/tree.ts';
+import { bundledLibrary } from '../../io/libraries/bundled.ts';
 
 type Schema = Readonly<Record<string, unknown>>;
 
@@ -17,7 +16,7 @@ const BY_FORMAT = new Map<unknown, string>([
 
 /** Undefined if the schema is damaged. */
 function sampled(schema: object): unknown {
-  const { sample }: typeof Sampler = createRequire(import.meta.url)('openapi-sampler');
+  const { sample } = bundledLibrary('openapi-sampler');
   const options = { quiet: true, enablePatterns: true };
   return attempt(() => sample(schema, options));
 }

@@ -1,8 +1,7 @@
 /** The fields in the body of a request: JSON, a form, multipart or XML, each possibly compressed. */
 import type { IncomingHttpHeaders } from 'node:http';
-import { createRequire } from 'node:module';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
-import type * as Xml from 'fast-xml-parser';
+import { bundledLibrary } from '../../io/libraries/bundled.ts';
 import { isObject, jsonIn, withField } from '../../io/values.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -47,7 +46,7 @@ function partFields(text: string, boundary: string): Fields {
 
 /** `<sale><amount>9</amount></sale>` has the field `sale.amount`. Attributes, empty elements and prefixes are left out. */
 function xmlBody(text: string): Body {
-  const { XMLParser }: typeof Xml = createRequire(import.meta.url)('fast-xml-parser');
+  const { XMLParser } = bundledLibrary('fast-xml-parser');
   const parser = new XMLParser({ parseTagValue: false, htmlEntities: true, removeNSPrefix: true, ignorePiTags: true });
   try {
     return {

@@ -17,6 +17,7 @@ import { dirname, join } from 'node:path';
 import { excerpt } from '../../model/excerpt.ts';
 import { attempt } from '../launch/tree.ts';
 import { builtFile, IS_SOURCE, packaged } from '../package-files.ts';
+import { realProcess } from '../real-process.ts';
 
 export type Supervisor = { readonly path: string } | { readonly whyNot: string };
 
@@ -35,7 +36,7 @@ function provide(): Supervisor {
   if (process.platform !== 'linux') return { whyNot: `it needs Linux, and this system is ${process.platform}` };
   /** Any user may run it from there, which the cache does not allow. */
   const folder = mkdtempSync(join(tmpdir(), 'finality-supervisor-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  realProcess.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   chmodSync(folder, 0o711);
   const path = join(folder, 'supervisor');
   const whyNot = compileTo(path) ?? whyItFails(path);

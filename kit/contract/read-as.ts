@@ -4,6 +4,7 @@
  * asked.
  */
 import type * as z from 'zod';
+import { isObjectPrototype } from '../../model/json/plain-object.ts';
 
 type Test = (value: unknown) => boolean;
 
@@ -86,7 +87,7 @@ const isText = ({ _zod: { def } }: z.core.$ZodType): boolean => def.type === 'st
 const isPlain: Test = (value) =>
   typeof value === 'object' &&
   value !== null &&
-  Object.getPrototypeOf(value) === Object.prototype &&
+  isObjectPrototype(Object.getPrototypeOf(value)) &&
   !Object.hasOwn(value, '__proto__');
 
 function hasMembers(shape: Readonly<Record<string, z.core.$ZodType>>): Test {

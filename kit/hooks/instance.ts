@@ -1,7 +1,7 @@
 /** Hooks in JavaScript: what `createHooks` is given, what it returns, and one call of that. */
 import { type Thrown, thrownOf } from '../../io/thrown.ts';
 import { kitHooks, type SinkHooks } from '../sink/hook-names.ts';
-import { type HookCall, type HookName, hookFor } from '../sink/hooks.ts';
+import { type AnyAct, type HookCall, type HookName, hookFor } from '../sink/hooks.ts';
 import type { Heard } from './wire.ts';
 
 export interface HooksSetting {
@@ -14,8 +14,8 @@ export interface HooksSetting {
 }
 
 /** `close` ends the connections and timers of this instance. A test calls it where it cannot kill a process. */
-export type HooksInstance = SinkHooks & { close?(): unknown };
-export type CreateHooks = (setting: HooksSetting) => HooksInstance | Promise<HooksInstance>;
+export type HooksInstance<Act = AnyAct> = SinkHooks<Act> & { close?(): unknown };
+export type CreateHooks<Act = AnyAct> = (setting: HooksSetting) => HooksInstance<Act> | Promise<HooksInstance<Act>>;
 
 /** Those that it has, as the kit spells them. */
 export const hookNamesOf = (instance: HooksInstance): readonly string[] =>

@@ -1,6 +1,7 @@
 /** Opens a store at the first endpoint that takes writes, in the first way that it accepts, and keeps to that choice. */
 import { type Address, addressText, isListening } from '../../io/address.ts';
-import { type Connection, MissingLibrary, messageOf, type Route } from './store.ts';
+import { MissingLibrary } from '../../io/libraries/optional.ts';
+import { type Connection, messageOf, type Route } from './store.ts';
 import { isTlsParameter, type Tls, tlsRemedy } from './tls.ts';
 import type { StoreUrl } from './url.ts';
 

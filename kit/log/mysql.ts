@@ -1,10 +1,11 @@
 /** MariaDB and MySQL: an insert that gives way, and a locking read of what it met. */
 import { connect } from 'node:net';
 import type { PoolOptions, ResultSetHeader, RowDataPacket } from 'mysql2';
+import { optionalLibrary } from '../../io/libraries/optional.ts';
 import type { Decision } from '../../model/names.ts';
 import type { Register } from '../contract/decision-log.ts';
 import { mysqlSettings } from './mysql-settings.ts';
-import { type Connection, closingOnError, library, type Store } from './store.ts';
+import { type Connection, closingOnError, type Store } from './store.ts';
 import { hostOf } from './tls.ts';
 
 interface Row extends RowDataPacket {
@@ -23,7 +24,7 @@ export const MYSQL: Store = {
       'works in a transaction that has read before, whose plain reads do not see what others have written since',
   },
   async open(connection, id, mistake) {
-    const { createPool } = await library('mysql2', () => import('mysql2/promise'));
+    const { createPool } = await optionalLibrary('mysql2', () => import('mysql2/promise'));
     const pool = createPool(optionsOf(connection));
     const table = `finality_log_${id}`;
     /** Bytes: text columns take capital letters, accents and spaces at the end for no difference. */

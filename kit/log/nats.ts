@@ -1,8 +1,9 @@
 /** NATS JetStream: `create` of a key-value bucket, which fails if the key is there. */
 import { readFileSync } from 'node:fs';
 import { addressText } from '../../io/address.ts';
+import { optionalLibrary } from '../../io/libraries/optional.ts';
 import type { Held, Register, Setting } from '../contract/decision-log.ts';
-import { closingOnError, library, messageOf, type Store, setting, unread } from './store.ts';
+import { closingOnError, messageOf, type Store, setting, unread } from './store.ts';
 import { tlsOptions } from './tls.ts';
 
 /** A key has letters, digits and a few signs. */
@@ -19,8 +20,8 @@ export const NATS: Store = {
   transports: ['verify-full', 'disable'],
   mistakes: { ttl: 'keeps decisions in a bucket with a ttl, which deletes them' },
   async open({ via, server, tls, user, password, params }, id, mistake) {
-    const nats = await library('@nats-io/transport-node', () => import('@nats-io/transport-node'));
-    const { Kvm } = await library('@nats-io/kv', () => import('@nats-io/kv'));
+    const nats = await optionalLibrary('@nats-io/transport-node', () => import('@nats-io/transport-node'));
+    const { Kvm } = await optionalLibrary('@nats-io/kv', () => import('@nats-io/kv'));
     const creds = params.get('creds');
     const handshakeFirst = params.get('handshake_first') === 'true';
     const connection = await nats.connect({

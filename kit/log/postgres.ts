@@ -5,7 +5,7 @@ import type { Pool, PoolConfig } from 'pg';
 import type { Decision } from '../../model/names.ts';
 import { lastingIn } from './postgres-lasting.ts';
 import { SETTINGS, settingsIn } from './postgres-settings.ts';
-import { type Connection, closingOnError, library, SILENT_MS, type Store } from './store.ts';
+import { type Connection, closingOnError, SILENT_MS, type Store } from './store.ts';
 import { tlsOptions } from './tls.ts';
 
 const SOCKET = '.s.PGSQL.';
@@ -34,7 +34,7 @@ export const POSTGRES: Store = {
     'one-statement': 'inserts and reads in one statement, which does not see what a concurrent writer has just written',
   },
   async open(connection, id, mistake) {
-    const { default: pg } = await library('pg', () => import('pg'));
+    const { default: pg } = await import('pg');
     /** After an error of a connection, the next call opens another one. */
     const poolOf = (own: PoolConfig): Pool =>
       new pg.Pool({ ...configOf(connection), ...own })

@@ -1,7 +1,8 @@
 /** Redis and Valkey: one command that writes only if the key is new, and returns what it holds. */
 import type { Redis } from 'ioredis';
+import { optionalLibrary } from '../../io/libraries/optional.ts';
 import type { Held, Register, Setting } from '../contract/decision-log.ts';
-import { closingOnError, library, messageOf, type Store, setting, unread } from './store.ts';
+import { closingOnError, messageOf, type Store, setting, unread } from './store.ts';
 import { tlsOptions } from './tls.ts';
 
 const heldIn = (text: string): Held => JSON.parse(text) as Held;
@@ -15,7 +16,7 @@ export const REDIS: Store = {
   transports: ['disable'],
   mistakes: { 'get-then-set': 'reads the key, and sets it in a second command if it was empty' },
   async open({ via, server, tls, user, password, database }, id, mistake) {
-    const { Redis } = await library('ioredis', () => import('ioredis'));
+    const { Redis } = await optionalLibrary('ioredis', () => import('ioredis'));
     const redis = new Redis({
       ...via,
       username: user,

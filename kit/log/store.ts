@@ -86,19 +86,6 @@ export interface Store extends UrlDefaults, TlsDefaults {
   open(connection: Connection, id: string, mistake: string | undefined): Promise<OpenStore>;
 }
 
-/** What an installation lacks, and how to add it. */
-export class MissingLibrary extends Error {}
-
-/** `load` imports the library, which is no dependency of this package: most users ask for one store or none. */
-export async function library<T>(name: string, load: () => Promise<T>): Promise<T> {
-  try {
-    return await load();
-  } catch (error) {
-    if ((error as { readonly code?: unknown }).code !== 'ERR_MODULE_NOT_FOUND') throw error;
-    throw new MissingLibrary(`the client library ${name} is not installed: npm install --save-dev ${name}`);
-  }
-}
-
 /** A setting that was read. It carries the risk and the remedy only if its value is wrong. */
 export const setting = (name: string, value: string, isWrong: boolean, risk: string, remedy: string): Setting =>
   isWrong ? { name, value, risk, remedy } : { name, value };

@@ -2,11 +2,11 @@
  * Hooks in JavaScript have the same names as those over HTTP and stdio. The kit's own names, in `hooks.ts`, were released first, and
  * keep working.
  */
-import type { HookCall, Hooks } from './hooks.ts';
+import type { Answering, AnyAct, HookCall, Hooks } from './hooks.ts';
 import { keyOf } from './provider-key.ts';
 
-/** What every hook is given. docs/hooks.md explains the fields. */
-export interface HookFields extends HookCall {
+/** What every hook is given. docs/hooks.md explains the fields. `Act` is the type of your acts, which the kit does not check. */
+export interface HookFields<Act = AnyAct> extends HookCall<Act> {
   /** It names one hold and its effect in all hooks. */
   readonly key: string;
   /** What `reserve` gave with done. It is empty if it gave none, or if its response never arrived. */
@@ -15,14 +15,14 @@ export interface HookFields extends HookCall {
   readonly seconds: number;
 }
 
-type Hook<Name extends keyof Hooks> = (fields: HookFields) => ReturnType<NonNullable<Hooks[Name]>>;
+type Hook<Name extends keyof Hooks, Act> = Answering<HookFields<Act>, Awaited<ReturnType<NonNullable<Hooks[Name]>>>>;
 
-export type SinkHooks = {
-  readonly reserve?: Hook<'reserve'>;
-  readonly post: Hook<'post'>;
-  readonly release?: Hook<'release'>;
-  readonly reverse?: Hook<'reverse'>;
-} & ({ readonly lookup: Hook<'lookUp'> } | { readonly lookUp: Hook<'lookUp'> });
+export type SinkHooks<Act = AnyAct> = {
+  readonly reserve?: Hook<'reserve', Act>;
+  readonly post: Hook<'post', Act>;
+  readonly release?: Hook<'release', Act>;
+  readonly reverse?: Hook<'reverse', Act>;
+} & ({ readonly lookup: Hook<'lookUp', Act> } | { readonly lookUp: Hook<'lookUp', Act> });
 
 export const fieldsOf = (call: HookCall): Pick<HookFields, 'key' | 'reference' | 'seconds'> => ({
   key: keyOf(call),

@@ -3,8 +3,10 @@
  * that is not its own has answered `unknown`. Any hook may be called again with the same key, also at the same time.
  */
 
+export type AnyAct = Readonly<Record<string, unknown>>;
+
 /** What every hook is given. All members but `act` are texts or numbers, so that they fit form fields. */
-export interface HookCall {
+export interface HookCall<Act = AnyAct> {
   /**
    * The name of one operation, the same in all its attempts. `reserve`, `post` and `release` each have their own, and that of
    * `reserve` equals `reservationId`. `lookUp` gets the key of the `post` that it asks about.
@@ -39,7 +41,7 @@ export interface HookCall {
    */
   readonly acceptedAs?: string | undefined;
   /** What is to be done, as it was staged and approved. */
-  readonly act: Readonly<Record<string, unknown>>;
+  readonly act: Act;
 }
 
 export type Outcome = 'done' | 'refused' | 'absent' | 'not now' | 'unknown';
@@ -53,7 +55,16 @@ export type HookAnswer<Own extends Outcome = Outcome> =
   | Own
   | { readonly outcome: Own; readonly reference?: string; readonly why?: string; readonly acceptedAs?: string };
 
-type Hook<Own extends Outcome> = (call: HookCall) => HookAnswer<Own> | Promise<HookAnswer<Own>>;
+/**
+ * It means `(call: Call) => Answer | Promise<Answer>`, under which TypeScript would widen the result of `async () => 'done'` to a string.
+ * The first member gives a function its context: all its results are promises, and have the literals. The second one accepts the
+ * function, and gives no context, since its signatures differ in their type parameters.
+ */
+export type Answering<Call, Answer> =
+  | ((call: Call) => Promise<Answer> | (Answer & Promise<Answer>))
+  | { (call: Call): Answer | Promise<Answer>; <_>(call: Call): Answer | Promise<Answer> };
+
+type Hook<Own extends Outcome> = Answering<HookCall, HookAnswer<Own>>;
 
 /** With `post` and `lookUp` alone the sink cannot prepare, and has the mitigation profile. */
 export interface Hooks {

@@ -4,7 +4,7 @@ import type { SinkParams } from '../contract/sink-methods.ts';
 import { notNow } from './answers.ts';
 import { MACHINE_CLOCK } from './clock.ts';
 import { kitHooks, type SinkHooks } from './hook-names.ts';
-import { OUTCOMES } from './hooks.ts';
+import { type AnyAct, OUTCOMES } from './hooks.ts';
 import { checkedKeys } from './keys.ts';
 import { Kit } from './kit.ts';
 import { type Callee, calleeAt, reachLog } from './logs.ts';
@@ -22,7 +22,7 @@ export type { Alert, JournalStore, Row, Sink, SinkClock, SinkOptions } from './o
 export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock'> & Partial<Pick<SinkOptions, 'alert'>>;
 
 /** The hooks may have the documented names, or those of `Hooks`. */
-type Given<Options> = Omit<Options, 'hooks'> & { readonly hooks: SinkHooks };
+type Given<Options, Act = AnyAct> = Omit<Options, 'hooks'> & { readonly hooks: SinkHooks<Act> };
 
 function check({ sinkId, hooks: given, retryMs, timeoutMs, graceMs, alertAfterMs }: Given<OwnOptions>): void {
   if (!idSchema.min(1).safeParse(sinkId).success) throw new Error('sinkId has 1 to 128 printable ASCII characters');
@@ -87,6 +87,8 @@ async function opened<K extends Kit>(options: Given<OwnOptions>, create: () => P
 }
 
 /** Reads the journal, and takes up what the last life has left. */
+export function createSink<Act = AnyAct>(options: Given<SinkOptions, Act>): Promise<Sink>;
+export function createSink(options: Given<SinkOptions>): Promise<Sink>;
 export async function createSink(options: Given<SinkOptions>): Promise<Sink> {
   const kit = await opened(options, async () => {
     const keys = checkedKeys(options.keys);
@@ -108,6 +110,8 @@ export async function createSink(options: Given<SinkOptions>): Promise<Sink> {
  * The same sink for `finality test sink` or `finality test system`. Whoever calls `initialize` names its log and its
  * keys, and for `sink` drives its clock. So it must never run in production.
  */
+export function sinkUnderTest<Act = AnyAct>(options: Given<OwnOptions, Act>, role: 'sink' | 'system'): Promise<Sink>;
+export function sinkUnderTest(options: Given<OwnOptions>, role: 'sink' | 'system'): Promise<Sink>;
 export async function sinkUnderTest(options: Given<OwnOptions>, role: 'sink' | 'system'): Promise<Sink> {
   let log: Callee | undefined;
   let world: Callee | undefined;

@@ -5,6 +5,7 @@
  */
 import canonicalize from 'canonicalize';
 import { LIMITS, pointerOf } from '../input.ts';
+import { isObjectPrototype } from './plain-object.ts';
 
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | JsonObject;
 
@@ -94,7 +95,7 @@ function refuseOtherThanIJson(value: unknown, place?: Place): void {
 
 function refuseObject(value: object, within: Place | undefined): void {
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) {
+  if (!isObjectPrototype(prototype) && prototype !== null) {
     throw new NotIJson(pathTo(within), 'an object that is not plain');
   }
   if (Object.getOwnPropertySymbols(value).length > 0) {

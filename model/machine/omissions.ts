@@ -9,6 +9,7 @@
 
 import { type AnyStateMachine, createMachine } from 'xstate';
 import { type Parsed, parsed, refused } from '../input.ts';
+import { isObjectPrototype } from '../json/plain-object.ts';
 import { listOf, type NewState, statesIn } from './redraw.ts';
 import { observe, type RoleMachine } from './setup.ts';
 
@@ -244,7 +245,7 @@ type Holder = Record<string | number, unknown> | unknown[];
 /** Functions and what a class has made are shared with the original. */
 function copied(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(copied);
-  if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) return value;
+  if (typeof value !== 'object' || value === null || !isObjectPrototype(Object.getPrototypeOf(value))) return value;
   return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, copied(each)]));
 }
 

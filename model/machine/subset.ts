@@ -7,6 +7,7 @@
 
 import type { AnyStateMachine, MachineSnapshot } from 'xstate';
 import { isObject } from '../input.ts';
+import { isObjectPrototype } from '../json/plain-object.ts';
 import { OUTPUT_TYPES } from '../outputs.ts';
 import { branchesIn, handlersIn, listOf, type NewState, statesIn } from './redraw.ts';
 
@@ -104,7 +105,7 @@ export function contextViolations(value: unknown, path = 'context'): readonly st
       if (value === null) return [];
       if (Array.isArray(value)) return value.flatMap((item, index) => contextViolations(item, `${path}[${index}]`));
       const prototype: unknown = Object.getPrototypeOf(value);
-      if (prototype !== Object.prototype && prototype !== null) {
+      if (!isObjectPrototype(prototype) && prototype !== null) {
         return [`${path} is a ${String((value as object).constructor?.name)}, whose contents a key would not show`];
       }
       return Object.entries(value).flatMap(([name, item]) => contextViolations(item, `${path}.${name}`));

@@ -1,4 +1,6 @@
 /** The data of contexts and messages: plain values, arrays, objects, Sets and Maps. */
+
+import { isObjectPrototype } from '../json/plain-object.ts';
 import type { PartyEvent } from './model.ts';
 
 /** Something that is not data, such as a function or a Date. */
@@ -6,7 +8,7 @@ export class NotData extends Error {}
 
 function isPlain(value: object): boolean {
   const prototype = Object.getPrototypeOf(value);
-  return prototype === Object.prototype || prototype === null;
+  return isObjectPrototype(prototype) || prototype === null;
 }
 
 /** Sealed values whose order counts. */

@@ -6,6 +6,7 @@ import type { Play } from '../../harness/runner/generated-case.ts';
 import { runSuite } from '../../harness/runner/suite.ts';
 import type { Injection } from '../../harness/search/faults.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
+import type { AnyAct } from '../../kit/sink/hooks.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { failureMessage } from '../../reports/text/test-failure.ts';
 import { InputError, usageError } from '../input-error.ts';
@@ -51,9 +52,9 @@ export interface ScheduleRun {
 }
 
 /** It rejects with the explained failure, and also if the schedule could not be judged. It has no value, so a property can return it. */
-export function runSchedule(
+export function runSchedule<Act = AnyAct>(
   role: 'hooks',
-  target: CreateHooks | string,
+  target: CreateHooks<Act> | string,
   schedule: HooksSchedule,
   options?: RunScheduleOptions,
 ): Promise<void>;
@@ -74,7 +75,7 @@ export async function runSchedule(
     throw usageError(`runSchedule has no option "${unknown}"`, `It has ${OPTIONS.join(', ')} and afterwards.`);
   if (typeof schedule !== 'object') throw usageError('runSchedule needs a schedule, with "scenario" and "steps"');
 
-  const run = new ConformanceRun(role, target, { ...options, schedule }, true);
+  const run = new ConformanceRun(role, target, { ...options, schedule }, {});
   refuseUnknownCalls(schedule.steps, run.role.name === 'hooks' ? CALL_OF_HOOKS : CALL_OF_SINK);
   let play: Play | undefined;
   let dataDir = '';

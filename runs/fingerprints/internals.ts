@@ -1,6 +1,7 @@
 /** What only the inspector shows of a value. Within one thread it answers at once. */
 import type * as Inspector from 'node:inspector';
 import { createRequire } from 'node:module';
+import { realProcess } from '../../io/real-process.ts';
 
 const HANDOVER = 'composite-finality closure';
 const THERE = `process["${HANDOVER}"]`;
@@ -54,12 +55,12 @@ function argumentOf(remote: Property['value']): Inspector.Runtime.CallArgument {
 /** What the session evaluates finds `handover` at `THERE`. */
 function withSession(handover: object, work: (session: Inspector.Session) => void): void {
   const session = new (createRequire(import.meta.url)('node:inspector') as typeof Inspector).Session();
-  Reflect.set(process, HANDOVER, handover);
+  Reflect.set(realProcess, HANDOVER, handover);
   session.connect();
   try {
     work(session);
   } finally {
     session.disconnect();
-    Reflect.deleteProperty(process, HANDOVER);
+    Reflect.deleteProperty(realProcess, HANDOVER);
   }
 }

@@ -2,6 +2,7 @@
 
 import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
+import { isObjectPrototype } from '../../model/json/plain-object.ts';
 import { isOfXState } from '../../model/machine/written-parts.ts';
 import type { ClosedProtocol } from '../../model/protocol/closed-protocol.ts';
 import type { SagaPlan } from '../../model/saga/plan.ts';
@@ -76,7 +77,7 @@ function asWritten(part: unknown): unknown {
   if (Array.isArray(part)) return part.map(asWritten);
   const members = Object.entries(Object(part));
   const isBuiltIn = members.some(([name]) => isOfXState(part, name));
-  if (!isBuiltIn && (Object(part) !== part || Object.getPrototypeOf(part) !== Object.prototype)) return part;
+  if (!isBuiltIn && (Object(part) !== part || !isObjectPrototype(Object.getPrototypeOf(part)))) return part;
   const own = members.filter(([name]) => !isOfXState(part, name)).map(([name, value]) => [name, asWritten(value)]);
   /** Only their names tell `and` from `or`, and a bundler may add digits to those. */
   return [isBuiltIn ? Object(part).name.replace(/\d+$/, '') : '', Object.fromEntries(own)];

@@ -10,12 +10,14 @@ import { runSuite, type SuiteOptions, type SuiteQuestion } from '../../harness/r
 import { type NamedSchedule, savedSchedules } from '../../harness/search/saved.ts';
 import { preciseTime } from '../../io/clock.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
+import type { AnyAct } from '../../kit/sink/hooks.ts';
 import type { WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { withOptions } from '../../reports/index.ts';
 import { FAILURES } from '../files.ts';
 import { hasNoProgram, NO_PROGRAM } from '../fingerprints/absent-program.ts';
 import { formOfScripts } from '../fingerprints/script-form.ts';
+import { nameOfFile } from '../fingerprints/target-files.ts';
 import { formOfFile } from '../fingerprints/test-form.ts';
 import { usageError } from '../input-error.ts';
 import { workflowDocumentFrom } from '../inputs/workflow-file.ts';
@@ -32,6 +34,7 @@ import { type AnyTarget, namingOf, type RoleName, roleFrom, type TargetInput, wi
 import { optionsToRepeat, targetOptionsIn } from './target-options.ts';
 import { TestProgress } from './test-progress.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from './test-run.ts';
+import type { SuitePlace } from './test-runner.ts';
 
 /** Of a case that did not pass: the target's own log, and all messages to and from it. */
 export interface CaseLog {
@@ -49,9 +52,9 @@ export interface Conformance extends Outcome<ConformanceResult> {
 export const logText = ({ log, messages }: CaseLog): string =>
   `# log of the target\n${log}\n# messages: > to the target, < from it\n${messages}`;
 
-export function runConformance(
+export function runConformance<Act = AnyAct>(
   role: 'hooks',
-  createHooks: CreateHooks,
+  createHooks: CreateHooks<Act>,
   options?: ConformanceOptions,
 ): Promise<Conformance>;
 export function runConformance(role: RoleName, target: TargetInput, options?: ConformanceOptions): Promise<Conformance>;
@@ -88,26 +91,25 @@ export class ConformanceRun {
   record: OpenRun | undefined;
   /** See `Target.survivesKill`. */
   survivesKill: string | undefined;
-  /** The runner's id of the suite. Without it, two suites with the same options would count as one run and its repeat. */
-  suiteId: string | undefined;
   private readonly input: AnyTarget;
   private readonly options: ConformanceOptions;
   private readonly name: string;
   private readonly limits: ReturnType<typeof limitsOf>;
   private readonly planned: ReturnType<typeof planned>;
   private readonly workflow: WorkflowDocument | undefined;
-  private readonly isInRunner: boolean;
+  /** Only in a test runner. */
+  private readonly place: SuitePlace | undefined;
   private readonly logs = new Map<string, CaseLog>();
   private conceal: Conceal;
   private folders = 0;
 
-  constructor(roleName: RoleName, input: AnyTarget, options: ConformanceOptions, isInRunner = false) {
+  constructor(roleName: RoleName, input: AnyTarget, options: ConformanceOptions, place?: SuitePlace) {
     this.role = roleFrom(roleName, input);
     const naming = namingOf(this.role, input, options);
     refuseOverwriting(undefined, options);
     this.input = input;
     this.options = options;
-    this.isInRunner = isInRunner;
+    this.place = place;
     this.name = naming.name;
     this.shown = naming.shown;
     this.conceal = naming.conceal;
@@ -167,7 +169,7 @@ export class ConformanceRun {
       ...result,
       target: this.shown,
       ...(flags.length > 0 && { options: flags.join(' ') }),
-      ...((this.isInRunner || typeof input !== 'string' || variables.length > 0) && { inCode }),
+      ...((this.place !== undefined || typeof input !== 'string' || variables.length > 0) && { inCode }),
       unseen: [...(survivesKill ? [survivesKill] : []), ...result.unseen, ...(isAbsent ? [NO_PROGRAM] : [])],
     };
   }
@@ -192,9 +194,11 @@ export class ConformanceRun {
     const { probe, startCmd: run = name } = options;
     const test = probe === undefined ? ofFile : { ...ofFile, ...formOfScripts({ probe, run }) };
     const header = this.planned.header(target?.effort);
-    const plan = { ...Object(header.plan), ...(this.suiteId !== undefined && { suiteId: this.suiteId }) };
-    this.record = openTest({ ...header, plan, test }, options, `${shown} is still the same ${role.name}`);
-    if (this.isInRunner) this.record.mayBeCutShort();
+    const { suiteId, testFile } = this.place ?? {};
+    const plan = { ...Object(header.plan), ...(suiteId !== undefined && { suiteId }) };
+    const artifact = header.artifact ?? (testFile === undefined ? null : nameOfFile(testFile));
+    this.record = openTest({ ...header, artifact, plan, test }, options, `${shown} is still the same ${role.name}`);
+    if (this.place !== undefined) this.record.mayBeCutShort();
     return this.record;
   }
 

@@ -5,16 +5,12 @@ import type { Target } from '../../harness/process/targets/target.ts';
 import type { Role } from '../../harness/role.ts';
 import { withSharedState } from '../../harness/runner/named-target.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
+import type { AnyAct } from '../../kit/sink/hooks.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
 import { SuiteTests, type Test } from './suite-tests.ts';
 import { type AnyTarget, type RoleName, roleFrom, type TargetInput } from './target.ts';
-
-/** What every test runner has: `import { describe, it } from 'vitest'`, or from `node:test`. */
-export interface TestRunner {
-  readonly describe: (name: string, body: () => void) => unknown;
-  readonly it: (name: string, body: () => Promise<void>) => unknown;
-}
+import { type RunnerTest, registerSuite, type TestRunner } from './test-runner.ts';
 
 /** These are about one whole run; the test runner has its own. */
 type OfWholeRun = 'resume' | 'shard' | 'onlyFailed' | 'failFast' | 'jobs';
@@ -26,20 +22,17 @@ export interface DescribeOptions extends TestRunner, Omit<ConformanceOptions, Of
   readonly patienceMs?: number;
 }
 
-/** What vitest and node:test give to the body of a test. */
-interface Context {
-  readonly task?: { readonly suite?: { readonly id: string } };
-  skip?(why: string): void;
-  diagnostic?(text: string): void;
-}
-
 /** The longest waits of right targets take about a minute. A call that hangs is reported much sooner, after its own timeout. */
 const SECONDS = { case: 300, several: 900, ofChosenSize: 86_400 } as const;
 /** The harness ends a test before the runner does, since it can say why, and stop the target. */
 const MARGIN_SECONDS = 30;
 
 /** A test fails if one of its cases failed, could not run or was not judged. It is skipped if none of them counts. */
-export function describeConformance(role: 'hooks', createHooks: CreateHooks, options: DescribeOptions): void;
+export function describeConformance<Act = AnyAct>(
+  role: 'hooks',
+  createHooks: CreateHooks<Act>,
+  options: DescribeOptions,
+): void;
 export function describeConformance(role: RoleName, target: TargetInput, options: DescribeOptions): void;
 export function describeConformance(roleName: RoleName, target: AnyTarget, options: DescribeOptions): void {
   checkOptionNames('describeConformance', options, ['describe', 'it', 'only', 'patienceMs']);
@@ -56,20 +49,26 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   const { seed: _seed, depth: _depth, timeBudget: _budget, maxFailures: _most, ...withoutSearch } = asked;
   const hasSearch = tests.some((each) => each.cases.length === 0);
   const suite = new SuiteTests(roleName, target, hasSearch ? asked : withoutSearch, tests);
-  describe(`${options.name ?? role.name} conformance`, () => {
-    for (const test of tests)
-      register(it, test.name, test.seconds, async (context) => {
-        const whySkipped = await suite.run(test, context?.task?.suite?.id);
-        if (whySkipped !== undefined) context?.skip?.(whySkipped);
-      });
-    register(it, 'some case applies', 0, async (context) => {
-      const note = suite.conclude();
-      if (note === undefined) return;
-      if (context?.diagnostic !== undefined) context.diagnostic(note);
-      // biome-ignore lint/suspicious/noConsole: it is all that vitest and jest show of a test that passes.
-      else console.info(note);
-    });
-  });
+  const ofRunner = tests.map(
+    (test): RunnerTest => ({
+      name: test.name,
+      seconds: test.seconds + MARGIN_SECONDS,
+      async run({ place, skip }) {
+        const whySkipped = await suite.run(test, place);
+        if (whySkipped !== undefined) skip(whySkipped);
+      },
+    }),
+  );
+  const conclusion: RunnerTest = {
+    name: 'some case applies',
+    /** A runner may start it together with the others, and it waits for them. */
+    seconds: Math.max(...ofRunner.map(({ seconds }) => seconds)),
+    async run({ note }) {
+      const notTested = suite.conclude();
+      if (notTested !== undefined) note(notTested);
+    },
+  };
+  registerSuite({ describe, it }, `${options.name ?? role.name} conformance`, [...ofRunner, conclusion]);
 }
 
 /** `describeConformance('sink', …)` for a sink that calls only its host. */
@@ -111,18 +110,4 @@ function testOfSearch({ generator }: Role, options: ConformanceOptions): readonl
   if (!isAsked && !isDefault && (corpus ?? schedule) === undefined) return [];
   const usual = (runs ?? depth ?? timeBudget) === undefined ? SECONDS.several : SECONDS.ofChosenSize;
   return [{ id: 'random schedules', name: 'random schedules', cases: [], seconds: secondsFor(usual, options) }];
-}
-
-/** vitest and jest read the third argument of `it`; node:test has no timeout. */
-function register(
-  it: TestRunner['it'],
-  name: string,
-  seconds: number,
-  test: (context?: Context) => Promise<void>,
-): void {
-  function body(): Promise<void> {
-    // biome-ignore lint/complexity/noArguments: jest takes a declared parameter for a callback, and vitest for fixtures.
-    return test(arguments[0]);
-  }
-  Reflect.apply(it, undefined, [name, body, 1000 * (seconds + MARGIN_SECONDS)]);
 }

@@ -2,6 +2,7 @@
 
 import { examine } from '../../harness/runner/doctor.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
+import type { AnyAct } from '../../kit/sink/hooks.ts';
 import type { CheckupResult } from '../../properties/results/result.ts';
 import { checkupText, PLAIN, standingAfter } from '../../reports/index.ts';
 import { EXIT } from '../exit.ts';
@@ -28,7 +29,11 @@ const CODES = { well: EXIT.held, fails: EXIT.violated, unusable: EXIT.targetUnus
 
 type Checkup = Pick<Outcome<CheckupResult>, 'ok' | 'exitCode' | 'result' | 'text'>;
 
-export function doctor(role: 'hooks', createHooks: CreateHooks, options?: DoctorOptions): Promise<Checkup>;
+export function doctor<Act = AnyAct>(
+  role: 'hooks',
+  createHooks: CreateHooks<Act>,
+  options?: DoctorOptions,
+): Promise<Checkup>;
 export function doctor(role: RoleName | 'party', target: TargetInput, options?: DoctorOptions): Promise<Checkup>;
 export async function doctor(
   roleName: RoleName | 'party',

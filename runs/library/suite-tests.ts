@@ -10,7 +10,9 @@ import { causeMessage, openMessages, withOptionNames } from '../../reports/text/
 import { InputError } from '../input-error.ts';
 import { ConformanceRun } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
-import type { AnyTarget, RoleName } from './target.ts';
+import { optionsInProject, targetInProject } from './project-paths.ts';
+import { type AnyTarget, type RoleName, roleFrom } from './target.ts';
+import type { SuitePlace } from './test-runner.ts';
 
 export interface Test {
   /** What other tests call it. */
@@ -27,7 +29,7 @@ interface Verdict {
 }
 
 const FAKE_TIMERS =
-  'Fake timers are on. The harness keeps real ones, but the timers of your own code do not fire. If it waits for one, use vi.useFakeTimers({ shouldAdvanceTime: true }).';
+  'Fake timers are on. The harness keeps real ones, but the timers of your own code do not fire. If it waits for one, use vi.useFakeTimers({ shouldAdvanceTime: true }). In Jest, that option is advanceTimers.';
 
 /** Its stack is that of the vendor's exception, if there was one, so that the runner shows that code and not ours. */
 function testFailure(message: string, frames: readonly string[] = []): Error {
@@ -42,7 +44,7 @@ const whySkipped = ({ verdict, why }: Check): string =>
   verdict === 'violated' ? `it breaks only clauses that do not count at this level: ${why}` : why;
 
 export class SuiteTests {
-  private readonly begin: () => ConformanceRun;
+  private readonly begin: (place: SuitePlace) => ConformanceRun;
   private readonly options: ConformanceOptions;
   private readonly tests: readonly Test[];
   private readonly verdicts = new Map<Test, Verdict>();
@@ -50,14 +52,18 @@ export class SuiteTests {
   private begun: { readonly run: ConformanceRun; readonly suite: SuiteInPieces } | undefined;
 
   constructor(role: RoleName, target: AnyTarget, options: ConformanceOptions, tests: readonly Test[]) {
-    this.begin = () => new ConformanceRun(role, target, options, true);
+    this.begin = (place) => {
+      const { projectRoot = '' } = place;
+      const located = targetInProject(roleFrom(role, target), target, projectRoot);
+      return new ConformanceRun(role, located, optionsInProject(options, projectRoot), place);
+    };
     this.options = options;
     this.tests = tests;
   }
 
   /** Throws if the test fails, and returns why it is skipped. A retry gets the first verdict, or it could hide a race. */
-  async run(test: Test, suiteId?: string): Promise<string | undefined> {
-    const { is, text } = this.verdicts.get(test) ?? (await this.judged(test, suiteId).catch(inTermsOfOptions));
+  async run(test: Test, place: SuitePlace): Promise<string | undefined> {
+    const { is, text } = this.verdicts.get(test) ?? (await this.judged(test, place).catch(inTermsOfOptions));
     if (is !== 'failed') return is === 'skipped' ? text : undefined;
     if (this.leaveToGate()) return `left to the gate: ${text.split('\n', 1)[0]}`;
     const own = this.explained.find((each) => each.test === test);
@@ -79,10 +85,9 @@ export class SuiteTests {
     return this.options.store === true && this.begun?.run.record?.leaveToGate() === true;
   }
 
-  private async judged(test: Test, suiteId: string | undefined): Promise<Verdict> {
+  private async judged(test: Test, place: SuitePlace): Promise<Verdict> {
     if (this.begun === undefined) {
-      const run = this.begin();
-      run.suiteId = suiteId;
+      const run = this.begin(place);
       this.begun = { run, suite: new SuiteInPieces(run.role, run.question) };
     }
     const { run, suite } = this.begun;

@@ -18,15 +18,15 @@ import { EXIT } from '../exit.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { notice } from '../notices.ts';
-import { ROLES, roleNamed } from '../roles.ts';
+import { ROLE_LOADERS, roleNamed } from '../role-named.ts';
 import { Scratch } from '../scratch.ts';
 import { type Conceal, concealing } from '../secrets.ts';
 import { takeStrayErrors } from '../stray-errors.ts';
 import { commandsIn, type TargetOptions } from './target-options.ts';
 
-export type RoleName = 'sink' | 'log' | 'saga' | 'delegator' | 'agent' | 'coordinator' | 'system' | 'hooks';
+export type { RoleName } from '../role-named.ts';
 
-export const ROLE_NAMES: string = ROLES.map(({ name }) => name).join(', ');
+export const ROLE_NAMES: string = Object.keys(ROLE_LOADERS).join(', ');
 
 /** A sink that is given by its hooks is tested as those. */
 export function roleFrom(name: string, input?: AnyTarget): Role {

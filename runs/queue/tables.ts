@@ -2,10 +2,12 @@
  * What is kept in the database, in two schemas: `finality_queue` belongs to graphile-worker, which has the jobs that are open, and `finality` has
  * the campaigns, the blocks that are done, and the workers.
  */
-import { Logger, runMigrations } from 'graphile-worker';
 import * as z from 'zod';
+import { bundledLibrary } from '../../io/libraries/bundled.ts';
 import { notice } from '../notices.ts';
 import { type Database, DatabaseProblem, explained, rowsOf } from './database.ts';
+
+const { Logger, runMigrations } = bundledLibrary('graphile-worker');
 
 export const QUEUE = 'finality_queue';
 

@@ -22,8 +22,10 @@ export function threadPool(workers: number): JobRunner {
 }
 
 function inAnotherThread(): JobRunner {
-  const file = import.meta.url.endsWith('.ts') ? './worker-from-sources.mjs' : './worker.js';
-  const filename = fileURLToPath(new URL(file, import.meta.url));
+  /** Built, this module is part of a chunk in `bin/`, `library/` or `cjs/library/`. */
+  const { url } = import.meta;
+  const built = url.replace(/(bin|(cjs\/)?library)\/[^/]+$/, 'bin/worker.js');
+  const filename = fileURLToPath(url.endsWith('.ts') ? new URL('./worker-from-sources.mjs', url) : built);
   /** Loaded here, because most commands start no thread. A worker keeps its campaigns compiled, so it is worth keeping. */
   const started = import('piscina').then(
     ({ Piscina }) => new Piscina({ filename, minThreads: 1, maxThreads: 1, idleTimeout: Number.POSITIVE_INFINITY }),

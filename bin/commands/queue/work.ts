@@ -1,6 +1,7 @@
 /** `finality campaign work`: one machine's share of whatever is in the queue. */
-import { type JobHelpers, type Runner, run, type WorkerEvents } from 'graphile-worker';
+import type { JobHelpers, Runner, WorkerEvents } from 'graphile-worker';
 import * as z from 'zod';
+import { bundledLibrary } from '../../../io/libraries/bundled.ts';
 import { EXIT } from '../../../runs/exit-code.ts';
 import { type WorkerOptions, workersFrom } from '../../../runs/library/work.ts';
 import {
@@ -138,7 +139,7 @@ class Worker {
 
   private async begin(threads: number, presence: Presence): Promise<Runner> {
     try {
-      const queue = await run({
+      const queue = await bundledLibrary('graphile-worker').run({
         pgPool: this.database.pool,
         schema: QUEUE,
         logger: QUIET,

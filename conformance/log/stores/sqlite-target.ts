@@ -10,6 +10,7 @@ import type { Target } from '../../../harness/process/targets/target.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { removeUnlessMounted } from '../../../io/mounts.ts';
 import { Disk } from '../../../io/power/disk.ts';
+import { realProcess } from '../../../io/real-process.ts';
 import { SQLITE_MISTAKES } from '../../../kit/log/sqlite.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 
@@ -25,7 +26,7 @@ export function sqliteTarget(name: string, given: string, mistake: string | unde
 
   let made: { readonly folder: string; readonly target: Target } | undefined;
   const remove = () => {
-    process.removeListener('exit', remove);
+    realProcess.removeListener('exit', remove);
     if (made !== undefined) removeUnlessMounted(made.folder);
     made = undefined;
   };
@@ -36,7 +37,7 @@ export function sqliteTarget(name: string, given: string, mistake: string | unde
   const make = () => {
     const folder = newFolderIn(parent);
     /** A second Ctrl-C ends the process before `end` is called. */
-    process.once('exit', remove);
+    realProcess.once('exit', remove);
     return { folder, target: targetIn(folder) };
   };
   return parsed({

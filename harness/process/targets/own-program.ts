@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import type * as Esbuild from 'esbuild';
 import { shellWord } from '../../../io/launch/shell.ts';
 import { builtFile, IS_SOURCE, packaged } from '../../../io/package-files.ts';
-import type { InputProblem } from '../../../model/input.ts';
 
 /**
  * The command that starts one, as a shell reads it. `source`: from the root of the repository. Built, it is `NAME.js`
@@ -45,22 +44,4 @@ function bundled(source: string, name: string): string {
     renameSync(`${path}.${process.pid}`, path);
   }
   return join(outdir, `${name}.mjs`);
-}
-
-/** Packages with their versions that such a program needs, and that are no dependencies of this one. */
-export function missing(packages: Readonly<Record<string, string>>): readonly InputProblem[] {
-  const absent = Object.entries(packages).filter(([name]) => !isThere(name));
-  if (absent.length === 0) return [];
-  const names = absent.map(([name]) => name).join(', ');
-  const install = absent.map(([name, version]) => `${name}@${version}`).join(' ');
-  return [{ pointer: '', reason: `it needs ${names}`, remedy: `npm install --save-dev ${install}` }];
-}
-
-function isThere(name: string): boolean {
-  try {
-    import.meta.resolve(name);
-    return true;
-  } catch {
-    return false;
-  }
 }

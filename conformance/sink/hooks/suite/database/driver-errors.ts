@@ -2,6 +2,7 @@
  * A driver whose connection breaks may throw where nobody catches it, which ends a process in production. If the harness has caused
  * that for hooks in the test's own process, it counts as a kill of those hooks, and must not reach the test runner.
  */
+import { realProcess } from '../../../../../io/real-process.ts';
 
 type Emit = (event: string, ...values: unknown[]) => boolean;
 
@@ -26,12 +27,12 @@ export function takeDriverError(error: unknown): boolean {
 
 /** A test runner listens for unhandled rejections itself, so they never become uncaught exceptions. */
 function interceptRejections(): () => void {
-  const emit = process.emit as Emit;
+  const emit = realProcess.emit as Emit;
   const intercepting: Emit = (event, ...values) =>
-    (event === 'unhandledRejection' && takeDriverError(values[0])) || emit.call(process, event, ...values);
-  Object.assign(process, { emit: intercepting });
+    (event === 'unhandledRejection' && takeDriverError(values[0])) || emit.call(realProcess, event, ...values);
+  Object.assign(realProcess, { emit: intercepting });
   return () => {
-    if (process.emit === intercepting) Object.assign(process, { emit });
+    if (realProcess.emit === intercepting) Object.assign(realProcess, { emit });
   };
 }
 

@@ -1,0 +1,143 @@
+/**
+ * Compiles with the `tsc` that a project has installed. It compiles the whole project, since the metadata of a decorator depend on the
+ * types of other files. That takes seconds, and a module starts anew after every kill, so the output is kept in `node_modules/.cache`.
+ */
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, parse, relative, resolve } from 'node:path';
+import { nearest, type Project } from './project.ts';
+
+export interface Output {
+  readonly source: string;
+  readonly code: string;
+  readonly map: string;
+}
+
+/** By the path of the source. */
+type Outputs = Readonly<Record<string, Output>>;
+
+/** They change which files tsc writes, and not what those mean. Errors of types are for the project's own build. */
+const ONLY_CODE = {
+  composite: false,
+  declaration: false,
+  declarationDir: null,
+  declarationMap: false,
+  emitDeclarationOnly: false,
+  incremental: false,
+  inlineSourceMap: false,
+  inlineSources: true,
+  mapRoot: null,
+  noCheck: true,
+  noEmit: false,
+  noEmitOnError: false,
+  rewriteRelativeImportExtensions: false,
+  sourceMap: true,
+  sourceRoot: null,
+  tsBuildInfoFile: null,
+};
+
+/** tsc numbers its errors of syntax from 1002 on, and still writes what it guesses was meant. */
+const SYNTAX_ERROR = /^(.+)\(\d+,\d+\): error TS1[01]\d\d: .*/gm;
+
+const textOf = (path: string): string => readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
+
+function outputsIn(folder: string): Outputs {
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  const maps = names.filter((name) => name.endsWith('.map')).map((name) => join(folder, name));
+  return Object.fromEntries(
+    maps.map((path) => {
+      const { sourcesContent, ...map } = JSON.parse(textOf(path));
+      const code = textOf(path.replace(/\.map$/, '')).replace(/^\/\/# sourceMappingURL=.*/m, '');
+      return [resolve(dirname(path), map.sources[0]), { source: sourcesContent[0], code, map: JSON.stringify(map) }];
+    }),
+  );
+}
+
+/** `typescript`: the folder of that package. The result has `file`, and no file with an error of syntax. */
+function compile(file: string, project: Project, typescript: string): Outputs {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-tsc-')));
+  try {
+    /** For ESNext, tsc leaves decorators to a bundler. */
+    const target = /esnext/i.test(project.config.compilerOptions?.target ?? '') && { target: 'ES2022' };
+    const compilerOptions = { ...ONLY_CODE, ...target, rootDir: parse(file).root, outDir: join(folder, 'out') };
+    const { include, files } = project.config;
+    /** The default of `include` would mean the temporary folder. */
+    const scope = (include ?? files) === undefined && { include: [dirname(project.path)] };
+    const config = { extends: project.path, compilerOptions, files: [file], ...scope };
+    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
+    const args = [join(typescript, 'bin', 'tsc'), '--project', folder, '--pretty', 'false'];
+    const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', maxBuffer: 2 ** 28 });
+    const errors = new Map(
+      [...stdout.matchAll(SYNTAX_ERROR)].reverse().map(([line, path = '']) => [resolve(path), line]),
+    );
+    const outputs = Object.fromEntries(Object.entries(outputsIn(folder)).filter(([path]) => !errors.has(path)));
+    if (file in outputs) return outputs;
+    const why = errors.get(file) ?? `${stdout}${stderr}`.trim().split('\n', 1)[0];
+    throw new Error(`the project's TypeScript cannot compile ${relative('', file)}: ${why}`);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function cacheFileOf(project: Project, typescript: string): string {
+  const { version } = JSON.parse(textOf(join(typescript, 'package.json')));
+  /** It says whether the files are CommonJS. */
+  const manifest = nearest('package.json', project.path);
+  const key = JSON.stringify([project, version, ONLY_CODE, manifest && textOf(manifest)]);
+  const name = createHash('sha256').update(key).digest('hex').slice(0, 16);
+  return join(dirname(typescript), '.cache', 'composite-finality', `${name}.json`);
+}
+
+/** Nothing, once any of its sources has changed. */
+function readCache(cacheFile: string): Outputs {
+  try {
+    const outputs: Outputs = JSON.parse(textOf(cacheFile));
+    return Object.entries(outputs).every(([path, { source }]) => textOf(path) === source) ? outputs : {};
+  } catch {
+    return {};
+  }
+}
+
+/** Another process may read it meanwhile. A folder that cannot be written only costs time. */
+function writeCache(cacheFile: string, outputs: Outputs): void {
+  const unfinished = `${cacheFile}.${process.pid}`;
+  try {
+    mkdirSync(dirname(cacheFile), { recursive: true });
+    writeFileSync(unfinished, JSON.stringify(outputs));
+    renameSync(unfinished, cacheFile);
+  } catch {
+    if (existsSync(unfinished)) rmSync(unfinished);
+  }
+}
+
+export class ProjectCompiler {
+  private readonly known = new Map<Project, Outputs>();
+
+  /** Undefined if the project has no TypeScript. */
+  outputOf(file: string, project: Project): Output | undefined {
+    const known = this.known.get(project)?.[file];
+    if (known !== undefined) return known;
+    const typescript = nearest(join('node_modules', 'typescript'), project.path);
+    if (typescript === undefined) return undefined;
+    const cacheFile = cacheFileOf(project, typescript);
+    let outputs = readCache(cacheFile);
+    if (!(file in outputs)) {
+      outputs = { ...outputs, ...compile(file, project, typescript) };
+      writeCache(cacheFile, outputs);
+    }
+    this.known.set(project, outputs);
+    return outputs[file];
+  }
+}

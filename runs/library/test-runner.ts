@@ -1,0 +1,108 @@
+/** What differs between vitest, Jest, node:test and Mocha: how a test is skipped, keeps its turn, and knows its file. */
+import { resolve } from 'node:path';
+
+/** What every test runner has: `import { describe, it } from 'vitest'`, or from `@jest/globals` or `node:test`. */
+export interface TestRunner {
+  readonly describe: (name: string, body: () => void) => unknown;
+  readonly it: (name: string, body: () => Promise<void>) => unknown;
+}
+
+/** Where a suite is, as far as the runner tells. */
+export interface SuitePlace {
+  /** Without it, two suites with the same options would count as one run and its repeat. */
+  readonly suiteId?: string | undefined;
+  readonly testFile?: string | undefined;
+  /** The root of vitest's project. Under `projects`, that is not the working directory. */
+  readonly projectRoot?: string | undefined;
+}
+
+export interface RunningTest {
+  readonly place: SuitePlace;
+  skip(why: string): void;
+  note(text: string): void;
+}
+
+/** vitest and node:test give it to the body of a test, and Mocha has it as `this`. */
+interface Context {
+  readonly task?: {
+    readonly suite?: { readonly id: string };
+    /** `name` is the path from the root of the project. */
+    readonly file?: { readonly name: string; readonly filepath: string };
+  };
+  readonly filePath?: string;
+  skip?(why: string): void;
+  diagnostic?(text: string): void;
+}
+
+/** Jest keeps its state in globals that are named by symbols. */
+function jestGlobal<Value>(description: string): Value | undefined {
+  const symbol = Object.getOwnPropertySymbols(globalThis).find((each) => each.description === description);
+  return symbol && Reflect.get(globalThis, symbol);
+}
+
+/**
+ * Jest has no way to skip a test that has begun, and only the running target shows whether a case applies. So the returned function
+ * sets the status in Jest's own entry of the test that was just registered.
+ */
+function skipInJest(name: string): (() => void) | undefined {
+  type State = { readonly currentDescribeBlock?: { readonly children?: readonly { readonly name: string }[] } };
+  const entry = jestGlobal<State>('JEST_STATE_SYMBOL')?.currentDescribeBlock?.children?.at(-1);
+  if (entry?.name !== name || !('status' in entry)) return undefined;
+  /** A hook of the user, such as `afterEach`, may still fail the test. */
+  const status = (): string => (Object(entry).errors?.length > 0 ? 'done' : 'skip');
+  return () => Object.defineProperty(entry, 'status', { get: status, set: () => {} });
+}
+
+function placeOf({ task, filePath }: Context): SuitePlace {
+  const { name = '', filepath } = task?.file ?? {};
+  const ofJest = jestGlobal<{ readonly state?: { readonly testPath?: string } }>('$$jest-matchers-object');
+  return {
+    suiteId: task?.suite?.id,
+    testFile: filepath ?? filePath ?? ofJest?.state?.testPath,
+    projectRoot: filepath?.endsWith(`/${name}`) ? resolve(filepath.slice(0, -name.length)) : undefined,
+  };
+}
+
+// biome-ignore lint/suspicious/noConsole: it is all that vitest and Jest show of a test that passes.
+const show = (text: string): void => console.info(text);
+
+export interface RunnerTest {
+  readonly name: string;
+  readonly seconds: number;
+  run(test: RunningTest): Promise<void>;
+}
+
+/** vitest and Jest read the third argument of `it`; node:test has no timeout. */
+function registerTest(it: TestRunner['it'], { name, seconds, run }: RunnerTest): void {
+  let markSkipped: (() => void) | undefined;
+  function body(this: Context | undefined): Promise<void> {
+    // biome-ignore lint/complexity/noArguments: Jest takes a declared parameter for a callback, and vitest for fixtures.
+    const context: Context = arguments[0] ?? this ?? {};
+    const saySkipped = (why: string): void => show(`Skipped, though this runner shows a pass: ${name} (${why})`);
+    return run({
+      place: placeOf(context),
+      skip: context.skip?.bind(context) ?? markSkipped ?? saySkipped,
+      note: context.diagnostic?.bind(context) ?? show,
+    });
+  }
+  Reflect.apply(it, undefined, [name, body, 1000 * seconds]);
+  markSkipped = skipInJest(name);
+}
+
+/** For vitest, whose timeout would otherwise count the time that a test waits for its turn. */
+const IN_ORDER = { concurrent: false, sequential: true, shuffle: false };
+
+/** The tests run one after the other, even if the runner starts them at once. */
+export function registerSuite({ describe, it }: TestRunner, title: string, tests: readonly RunnerTest[]): void {
+  let previous: Promise<unknown> = Promise.resolve();
+  function inTurn(work: () => Promise<void>): Promise<void> {
+    const done = previous.then(work);
+    previous = done.catch(() => {});
+    return done;
+  }
+  function body(): void {
+    for (const test of tests) registerTest(it, { ...test, run: (running) => inTurn(() => test.run(running)) });
+  }
+  const isVitest = 'shuffle' in describe;
+  Reflect.apply(describe, undefined, isVitest ? [title, { ...IN_ORDER }, body] : [title, body]);
+}

@@ -1,0 +1,73 @@
+// `bin/` of a build: the command, and all that it and the library start as threads and processes or read as files.
+import { chmodSync, cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import { bundling } from './shared.mjs';
+
+/** Names are kept, so that stack traces are readable. */
+const OPTIONS = {
+  ...bundling('fast-check', 'xstate'),
+  minifySyntax: true,
+  minifyWhitespace: true,
+  entryNames: '[name]',
+};
+
+const COMMAND = [
+  'bin/finality.ts',
+  'runs/inputs/drafts/reading.ts',
+  'sims/workers/worker.ts',
+  'conformance/log/stores/sqlite-process.ts',
+];
+
+/** It starts after every kill of a module, so it shares no chunk with the command. */
+const MODULE_HOST = ['harness/process/modules/module-host.ts'];
+
+const BUILT_IN_EXAMPLES = {
+  'a2a-agent': 'examples/a2a/agent/main.ts',
+  'a2a-agent-probe': 'examples/a2a/agent/probe.ts',
+  'a2a-delegator': 'examples/a2a/delegator/adapter-process.ts',
+  coordinator: 'examples/coordinator/main.ts',
+  'log-server': 'examples/coordinator/log-server.ts',
+  'demo-bank': 'examples/demo/bank.mts',
+  'demo-hotel': 'examples/demo/hotel.mts',
+  'demo-probe': 'examples/demo/probe.mts',
+};
+
+/** Those of `io/libraries/bundled.ts`. */
+const LIBRARIES = {
+  entryPoints: {
+    'fast-xml-parser': 'fast-xml-parser',
+    'get-tsconfig': 'get-tsconfig',
+    'graphile-worker': 'graphile-worker',
+    /** Its main file is a bundle, whose parts would get no notice. */
+    'openapi-sampler': 'openapi-sampler/src/openapi-sampler.js',
+  },
+  format: 'cjs',
+  splitting: false,
+  outExtension: { '.js': '.cjs' },
+  /** graphile-worker asks for TypeScript only to read a configuration that is written in it. */
+  external: [...OPTIONS.external, 'typescript'],
+};
+
+/** Returns the results of esbuild, which is given the options `more` too. */
+export async function buildCommand(folder, more = {}) {
+  const outdir = join(folder, 'bin');
+  const page = JSON.parse(readFileSync('reports/html/browser/bundle.json', 'utf8'));
+  const bundles = [
+    ...[COMMAND, MODULE_HOST, BUILT_IN_EXAMPLES].map((entryPoints) => ({ ...OPTIONS, entryPoints, outdir })),
+    { ...OPTIONS, ...LIBRARIES, outdir: join(outdir, 'libraries') },
+    { ...page, outdir: join(outdir, 'page') },
+  ];
+  const results = await Promise.all(bundles.map((options) => build({ ...options, ...more })));
+  cpSync('effects/clock/library', join(outdir, 'clock'), { recursive: true });
+  cpSync('io/power/supervisor', join(outdir, 'supervisor'), { recursive: true });
+  chmodSync(join(outdir, 'finality.js'), 0o755);
+  return results;
+}
+
+export const buildSinkForTests = (folder) =>
+  build({
+    ...OPTIONS,
+    entryPoints: ['conformance/sink/builtin.ts', 'harness/process/targets/in-process.ts'],
+    outdir: join(folder, 'conformance'),
+  });

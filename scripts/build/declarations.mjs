@@ -1,0 +1,23 @@
+// The declarations that the subpaths of the package reach, for both forms of the library.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { COMMONJS, ENTRIES, write } from './shared.mjs';
+
+const RELATIVE_IMPORT = /((?:from |import ?\(?)['"])(\.[^'"]+)\.[jt]s(?=['"])/g;
+
+export async function writeDeclarations(folder) {
+  const emitted = join(folder, 'emitted');
+  const compile = ['node_modules/typescript/bin/tsc', '-p', 'tsconfig.build.json', '--outDir', emitted];
+  const [code] = await once(spawn(process.execPath, compile, { stdio: 'inherit' }), 'exit');
+  if (code !== 0) throw new Error('tsc could not write the declarations');
+  const reached = new Set(ENTRIES.map((entry) => `${entry}.d.ts`));
+  for (const file of reached) {
+    const text = readFileSync(join(emitted, file), 'utf8').replace(RELATIVE_IMPORT, '$1$2.js');
+    for (const [, , path] of text.matchAll(RELATIVE_IMPORT)) reached.add(join(dirname(file), `${path}.d.ts`));
+    write(join(folder, file), text);
+    write(join(folder, COMMONJS, file), text);
+  }
+  rmSync(emitted, { recursive: true });
+}

@@ -1,0 +1,32 @@
+// What the parts of the build have in common.
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+
+const { dependencies, peerDependencies, exports } = JSON.parse(readFileSync('package.json', 'utf8'));
+
+/** The source of each subpath of the package, without its ending. */
+export const ENTRIES = Object.values(exports).flatMap((each) => /^\.\/dist\/(.+)\.js$/.exec(each.default)?.[1] ?? []);
+
+/** The folder of a build that has the library once more, as CommonJS. */
+export const COMMONJS = 'cjs';
+
+/** They are installed for our declarations and examples. zod loads faster from a bundle, and Jest cannot load canonicalize. */
+const ALWAYS_BUNDLED = ['canonicalize', 'zod'];
+
+/** Options of esbuild that bundle all development dependencies, and of the others only these. */
+export const bundling = (...bundled) => ({
+  bundle: true,
+  splitting: true,
+  format: 'esm',
+  platform: 'node',
+  target: 'node20',
+  external: Object.keys({ ...dependencies, ...peerDependencies }).filter(
+    (name) => !ALWAYS_BUNDLED.includes(name) && !bundled.includes(name),
+  ),
+  logLevel: 'warning',
+});
+
+export function write(path, text) {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text);
+}

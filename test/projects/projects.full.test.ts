@@ -1,0 +1,173 @@
+/** The packed package in projects as vendors have them. The projects are model-written. */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { installed, npm } from '../installed.ts';
+import { packInto } from '../packed.ts';
+import { Postgres, serverFolder } from '../runs/queue/postgres.ts';
+import { namesOf, Project } from './project.ts';
+
+const home = mkdtempSync(join(tmpdir(), 'finality-projects-'));
+let packed: string;
+let postgres: Postgres;
+
+beforeAll(async () => {
+  packed = packInto(home);
+  postgres = await Postgres.start(serverFolder() ?? expect.unreachable('PostgreSQL is not installed'));
+});
+afterAll(async () => {
+  await postgres?.stop();
+  rmSync(home, { recursive: true, force: true });
+});
+
+const VITEST = 'vitest run --reporter=default --reporter=json';
+const JEST = 'jest --runInBand --json';
+const IN_BOTH_FORMS = ['hooks', 'module'].flatMap((form) =>
+  ['hooks-restarts', 'hooks-time'].map((id) => `${form} conformance ${id}`),
+);
+
+const install = ({ folder }: Project, ...packages: string[]) =>
+  npm(['install', '--prefer-offline', '--save-dev', ...packages], folder);
+
+const programOf = (pinned: string, name: string) =>
+  join(installed(pinned.replace(/\W/g, '-'), [pinned]), 'node_modules/.bin', name);
+
+function testWallet(project: Project, runner: string, wallet: { file: string; lock: string; skipped: string }) {
+  test('right hooks pass as a function and as a module, and a case that does not apply is skipped', () => {
+    const results = project.test(runner);
+    const passed = [
+      ...IN_BOTH_FORMS,
+      'hooks conformance hooks-reserve-statements',
+      'hooks conformance random schedules',
+    ];
+    expect(namesOf(results, 'passed')).toEqual(expect.arrayContaining(passed));
+    expect(namesOf(results, wallet.skipped)).toContain('hooks conformance the cases for hooks with reverse');
+    expect(project.artifacts()).toEqual(['src/hooks.spec.ts', 'src/hooks.ts']);
+  });
+
+  test('tsc is clean', () => {
+    expect(project.run('tsc --strict --noEmit')).toBe('');
+  });
+
+  test('a lost update fails', () => {
+    project.edit(wallet.file, wallet.lock, '');
+    const failures = project.test(`${runner} -t hooks-reserve-statements:`, 1).flatMap((each) => each.failureMessages);
+    expect(failures).toEqual([expect.stringContaining('the hook reserve leaves a wrong balance')]);
+  });
+
+  test('a release on a timeout fails, as a function and as a module', () => {
+    const timer = 'setTimeout(() => this.release(key).catch(() => {}), 300_000).unref();';
+    project.edit(wallet.file, /.*state: 'held', account.*/, `$&\n${timer}`);
+    const failures = project.test(`${runner} -t hooks-time:`, 1).flatMap((each) => each.failureMessages);
+    expect(failures).toEqual(Array(2).fill(expect.stringContaining('ends before its promise')));
+  });
+}
+
+describe('Express 4 with Drizzle, under vitest', () => {
+  const project = new Project(join(home, 'express'));
+  beforeAll(async () => {
+    project.copy('test/projects/express');
+    project.env.DATABASE_URL = await postgres.create('express');
+    install(project, packed);
+  });
+
+  testWallet(project, VITEST, { file: 'src/wallet.ts', lock: ".for('update')", skipped: 'skipped' });
+
+  test('a feature that needs Express 5 says so', () => {
+    const output = project.run('finality test agent builtin:reference', 64).replace(/\s+/g, ' ');
+    expect(output).toMatch(/express 5 or later \(4\.21\.2 is installed\).*npm install .*express@5/);
+  });
+});
+
+describe('NestJS with TypeORM, under Jest in CommonJS', () => {
+  const project = new Project(join(home, 'nestjs'));
+  beforeAll(() => {
+    project.copy('examples/nestjs');
+    project.copy('test/projects/jest', 'more');
+    install(project, packed, 'fast-check@4.11.0');
+  });
+
+  const lock = ", lock: { mode: 'pessimistic_write' }";
+  testWallet(project, `${JEST} src/`, { file: 'src/wallet/wallet.service.ts', lock, skipped: 'pending' });
+
+  test.each(['library', 'driver-errors'])('%s in the sandbox', (name) => {
+    const statuses = project.test(`${JEST} more/${name}`).map(({ status }) => status);
+    expect(new Set(statuses)).toEqual(new Set(['passed']));
+  });
+
+  test('Jest 29 passes and skips as well', () => {
+    install(project, 'jest@29.7.0');
+    project.edit(
+      'src/hooks.spec.ts',
+      'createHooks, options',
+      "createHooks, { ...options, cases: ['hooks-time', 'hooks-reverse'] }",
+    );
+    const results = project.test(`${JEST} src/ -t 'hooks conformance'`);
+    expect(namesOf(results, 'passed')).toEqual(['hooks conformance hooks-time', 'hooks conformance some case applies']);
+  });
+});
+
+describe('a pnpm workspace, under the projects of vitest, with concurrent and shuffled tests', () => {
+  const project = new Project(join(home, 'workspace'));
+  beforeAll(() => {
+    project.copy('test/projects/workspace');
+    project.run(`cd packages/cards && npm pkg set 'devDependencies.composite-finality=file:${packed}'`);
+    const env = { NODE_EXTRA_CA_CERTS: process.env.CERTIFICATES_FOR_NPM, ...project.env };
+    execFileSync(programOf('pnpm@10.34.11', 'pnpm'), ['install', '--prefer-offline'], { cwd: project.folder, env });
+  });
+
+  test('right hooks pass as a function and as a module, and the CI gate knows their sources', () => {
+    expect(namesOf(project.test(VITEST), 'passed')).toEqual(expect.arrayContaining(IN_BOTH_FORMS));
+    const gate = 'packages/cards/node_modules/.bin/finality gate .finality/runs';
+    project.run(`${gate} --write-policy policy.json; ${gate} --policy policy.json`);
+    project.edit('packages/cards/src/hooks.ts', '> 0', '> 1');
+    expect(project.run(`! ${gate} --policy policy.json`)).toContain('packages/cards/src/hooks.ts');
+  });
+
+  test('tsc is clean, also in our declarations', () => {
+    expect(project.run('tsc --strict --noEmit')).toBe('');
+  });
+});
+
+describe('an empty project', () => {
+  const project = new Project(join(home, 'empty'));
+  beforeAll(() => {
+    project.run('echo {} > package.json');
+    install(project, packed);
+  });
+
+  test('has at most 40 packages, and the licences of those that are bundled', () => {
+    const packages = Object.keys(JSON.parse(project.read('node_modules/.package-lock.json')).packages);
+    expect(packages.length).toBeLessThanOrEqual(40);
+    const notices = project.read('node_modules/composite-finality/dist/THIRD-PARTY-NOTICES.txt');
+    for (const name of ['fast-check', 'graphile-worker', 'xstate', 'zod'])
+      expect(notices).toMatch(new RegExp(`== ${name} .* ==[^=]*Permission is hereby granted`));
+  });
+
+  test('runs the main job', () => {
+    expect(project.run('finality main --workers 1')).toContain('T1');
+  });
+
+  test('runs a campaign on PostgreSQL', async () => {
+    project.env.DATABASE_URL = await postgres.create('campaign');
+    const output = project.run(`
+      name=$(finality campaign enqueue node_modules/composite-finality/examples/invoice-strict.composite.json --runs 8000)
+      finality campaign work --workers 1 >/dev/null
+      finality campaign collect $name`);
+    expect(output).toMatch(/8,?000/);
+  });
+
+  test('says which client a database needs', () => {
+    const script = `require('composite-finality')
+      .runConformance('hooks', () => ({}), { database: { kind: 'mysql' }, cases: ['hooks-plain'] })
+      .then(({ text }) => console.log(text))`;
+    expect(project.run(`node --no-experimental-require-module -e "${script}"`)).toContain('mysql2@3');
+  });
+
+  test('has the right types under each resolution of modules', () => {
+    const attw = programOf('@arethetypeswrong/cli@0.18.5', 'attw');
+    expect(project.run(`'${attw}' --profile node16 '${packed}'`)).toContain('No problems found');
+  });
+});

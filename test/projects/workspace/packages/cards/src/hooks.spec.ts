@@ -1,0 +1,22 @@
+import { booksIn, type Charge, change } from '@workspace/books';
+import { describeConformance, type Ledger } from 'composite-finality';
+import { hooksSchedules, runSchedule } from 'composite-finality/fast-check';
+import fc from 'fast-check';
+import { describe, it } from 'vitest';
+import { createHooks } from './hooks';
+
+const ledger: Ledger = {
+  open: ({ dataDir, account, funds }) => change(dataDir, ({ free }) => Object.assign(free, { [account]: funds })),
+  balance: ({ dataDir, account }) => ({ free: booksIn(dataDir).free[account] }),
+  act: ({ account, amount }): Charge => ({ card: account, cents: amount }),
+};
+
+const options = { describe, it, ledger, store: true, sources: ['src'] };
+describeConformance('hooks', createHooks, options);
+const cases = ['hooks-restarts', 'hooks-time'];
+describeConformance('hooks', 'hooks:module:src/hooks.ts', { ...options, name: 'module', cases });
+
+it('fast-check draws schedules', { timeout: 300_000 }, async () => {
+  const property = fc.asyncProperty(hooksSchedules(), (drawn) => runSchedule('hooks', createHooks, drawn, { ledger }));
+  await fc.assert(property, { seed: 1, numRuns: 3 });
+});

@@ -1,0 +1,1 @@
+export default { test: { sequence: { concurrent: true, shuffle: true } } };

@@ -1,0 +1,4 @@
+packages:
+  - packages/*
+# A package gets only what it declares.
+hoist: false

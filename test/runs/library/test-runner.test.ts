@@ -1,0 +1,39 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { type CreateHooks, describeConformance } from '../../../index.ts';
+
+/** `npm run types` checks that it needs no cast, for its act or for a single response. */
+const createHooks: CreateHooks<{ amount: number }> = () => {
+  const states = new Map<string, string>();
+  return {
+    reserve: ({ key, act }) => (act.amount > 0 && states.get(key) !== 'released' ? 'done' : 'refused'),
+    async post({ key }) {
+      states.set(key, 'posted');
+      return { outcome: 'done', reference: key };
+    },
+    async release({ key }) {
+      states.set(key, 'released');
+      return 'done';
+    },
+    lookup: async ({ key }) => (states.get(key) === 'posted' ? 'done' : 'absent'),
+  };
+};
+
+// @ts-expect-error: a release cannot be refused.
+(async () => 'refused') satisfies Awaited<ReturnType<CreateHooks>>['release'];
+
+test('a runner that starts all tests at once and cannot skip gets a verdict, and the names of what was skipped', async () => {
+  const info = vi.spyOn(console, 'info').mockImplementation(() => {});
+  onTestFinished(() => info.mockRestore());
+  const bodies: (() => Promise<void>)[] = [];
+  const cases = ['hooks-plain', 'hooks-reverse'];
+  describeConformance('hooks', createHooks, {
+    describe: (_, body) => body(),
+    it: (_, body) => bodies.push(body),
+    cases,
+  });
+  await Promise.all(bodies.map((body) => body()));
+  expect(info.mock.calls.flat()).toEqual([
+    expect.stringMatching(/^Skipped.*hooks-reverse/),
+    expect.stringMatching(/^Not tested/),
+  ]);
+});
