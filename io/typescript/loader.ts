@@ -38,7 +38,7 @@ function shareWithRequire(jiti: Jiti): void {
   };
 }
 
-export function importTypeScript(path: string, cacheFolder: string | undefined): Promise<Exports> {
+function load(path: string, cacheFolder: string | undefined, tsconfigPaths: boolean): Promise<Exports> {
   const ownCompiler = jitiFor(path, { fsCache: cacheFolder ?? false });
   const projectCompiler = new ProjectCompiler();
 
@@ -57,12 +57,15 @@ export function importTypeScript(path: string, cacheFolder: string | undefined):
     return output.code;
   }
 
-  const project = projectOf(path);
-  const { paths, baseUrl } = project?.config.compilerOptions ?? {};
-  const jiti = jitiFor(path, {
-    fsCache: false,
-    tsconfigPaths: (paths ?? baseUrl) !== undefined,
-    transform: (file) => ({ code: compiled(file) }),
-  });
+  const jiti = jitiFor(path, { fsCache: false, tsconfigPaths, transform: (file) => ({ code: compiled(file) }) });
   return jiti.import(path);
+}
+
+/** jiti fails on a tsconfig.json that it cannot read. So the aliases of other packages in a workspace are read only if they are needed. */
+export function importTypeScript(path: string, cacheFolder: string | undefined): Promise<Exports> {
+  const { paths, baseUrl } = projectOf(path)?.config.compilerOptions ?? {};
+  const hasAliases = (paths ?? baseUrl) !== undefined;
+  return load(path, cacheFolder, hasAliases).catch((error: unknown) =>
+    !hasAliases && Object(error).code === 'MODULE_NOT_FOUND' ? load(path, cacheFolder, true) : Promise.reject(error),
+  );
 }

@@ -30,7 +30,9 @@ function projectAt(path: string): Project | undefined {
   }
 }
 
+/** An installed package is no part of the project around it. */
 export function projectOf(file: string): Project | undefined {
+  if (file.includes('/node_modules/')) return undefined;
   const path = nearest('tsconfig.json', file);
   if (path === undefined) return undefined;
   if (!projects.has(path)) projects.set(path, projectAt(path));

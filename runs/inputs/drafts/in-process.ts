@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import type { createJiti, TransformOptions } from 'jiti';
+import { realProcess } from '../../../io/real-process.ts';
 import * as authoring from '../../../model/authoring.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { xstate } from '../../../model/composite/draft-imports.ts';
@@ -15,16 +16,27 @@ export interface Loaded {
   readonly digest: string;
 }
 
+const OUR_REALM = 'composite-finality/realm';
+const PARAMETERS = 'exports, require, module, __filename, __dirname, jitiImport, jitiESMResolve';
+
+/** jiti runs code outside the sandbox of Jest, where `Set`, `Date` and `Math` are not ours. This code hands itself back in. */
+function inOurRealm(code: string, filename: string): string {
+  if (realProcess === process) return code;
+  const wrapped = `(function (${PARAMETERS}) { ${code}\n})\n//# sourceURL=${filename}`;
+  return `require('${OUR_REALM}').globals.eval(${JSON.stringify(wrapped)})(${PARAMETERS});`;
+}
+
 export function definitionIn(file: string, text: string): Parsed<Loaded> {
   const path = resolve(file);
   /** Loaded here, because most commands read no such file. */
   const create = createRequire(import.meta.url)('jiti').createJiti as typeof createJiti;
-  const options = { fsCache: false, moduleCache: false, virtualModules: { 'composite-finality': authoring, xstate } };
+  const virtualModules = { 'composite-finality': authoring, xstate, [OUR_REALM]: { globals: globalThis } };
+  const options = { fsCache: false, moduleCache: false, virtualModules };
   const plain = create(path, options);
   const sources = new Set([text]);
   const transform = (file: TransformOptions): { code: string } => {
     sources.add(file.source);
-    return { code: plain.transform(file) };
+    return { code: inOurRealm(plain.transform(file), file.filename ?? path) };
   };
   const { cache } = createRequire(path);
   const known = new Set(Object.keys(cache));

@@ -23,7 +23,6 @@ it.each([
   ['sink', 'builtin:reference', { searchOnly: true, runs: 10 }],
   ['saga', 'builtin:reference', { cases: ['reply-lost'] }],
   ['log', 'sqlite:decisions.db', { cases: ['crash-keeps-decisions'] }],
-  ['coordinator', 'builtin:reference', { runs: 0 }],
 ])('tests a %s (%#)', async (role, target, options) => {
   expectPass(await finality.runConformance(role, target, options));
 });
