@@ -1,6 +1,7 @@
 /** Libraries that few runs need, and that would add many packages to an installation. The build makes one file of each. */
+import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { builtFile, IS_SOURCE } from '../package-files.ts';
+import { builtFile } from '../package-files.ts';
 
 interface Bundled {
   'fast-xml-parser': typeof import('fast-xml-parser');
@@ -9,5 +10,8 @@ interface Bundled {
   'openapi-sampler': typeof import('openapi-sampler');
 }
 
-export const bundledLibrary = <Name extends keyof Bundled>(name: Name): Bundled[Name] =>
-  createRequire(import.meta.url)(IS_SOURCE ? name : builtFile(`libraries/${name}.cjs`));
+/** The sources, and the programs that they bundle for themselves, use the development dependency. */
+export function bundledLibrary<Name extends keyof Bundled>(name: Name): Bundled[Name] {
+  const built = builtFile(`libraries/${name}.cjs`);
+  return createRequire(import.meta.url)(existsSync(built) ? built : name);
+}

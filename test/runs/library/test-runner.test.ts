@@ -7,6 +7,7 @@ const createHooks: CreateHooks<{ amount: number }> = () => {
   return {
     reserve: ({ key, act }) => (act.amount > 0 && states.get(key) !== 'released' ? 'done' : 'refused'),
     async post({ key }) {
+      if (states.get(key) === 'released') return 'refused';
       states.set(key, 'posted');
       return { outcome: 'done', reference: key };
     },

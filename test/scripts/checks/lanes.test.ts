@@ -8,7 +8,9 @@ import { LONGEST } from '../../../scripts/checks/longest-first.ts';
 import { roundOf, variesWithSeed } from '../../../scripts/checks/searches.ts';
 import { code, sources } from '../../sources.ts';
 
-const tests = sources().filter(({ path }) => /\.(test|spec)\.m?[jt]s$/.test(path) && !path.startsWith('examples/'));
+/** Projects with a test runner of their own. */
+const OF_USERS = /^(examples|test\/projects\/\w+)\//;
+const tests = sources().filter(({ path }) => /\.(test|spec)\.m?[jt]s$/.test(path) && !OF_USERS.test(path));
 const pathsWhere = (isWanted: (test: { path: string; text: string }) => boolean) =>
   tests.filter(isWanted).map(({ path }) => path);
 
