@@ -1,6 +1,6 @@
 /**
- * What a written `clock` adds to a run: the fault `time-passes` with the points at which it can strike, and the file's scheduled jobs,
- * which run while time passes there and at the end.
+ * The fault `time-passes`, with the points at which it can strike. Every system has the *default wait*, in which one message is slow.
+ * A written `clock` adds the other ways to wait, and the file's scheduled jobs, which run while time passes there and at the end.
  *
  * A point before a second request combines two faults: `time-passes`, and the one that sends that request (`rival`, `followed` or
  * `together`). If either is left out, so is the point.
@@ -25,7 +25,7 @@ interface Host extends Pick<Scheduled, 'signal' | 'record' | 'pause'>, Watched {
   readonly grain: Grain;
   readonly schedule: FaultSchedule;
   readonly values: Values;
-  readonly faults: { readonly injectedCount: number };
+  readonly faults: { isRetry(purpose: string, place: string): boolean };
   readonly deployment: { readonly dir: string; readonly front: Instance };
   readonly races: { releaseHeldJobs(): void };
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
@@ -39,8 +39,13 @@ type Hooks = Pick<SchedulerWait, 'isOver' | 'atRest' | 'nextStopMs' | 'grain'>;
 export const WAITS = ['a slow request', 'a slow reply', 'downtime'] as const;
 export type Wait = (typeof WAITS)[number] | 'a slow customer' | 'a slow delivery' | 'a late repeat' | 'a pause';
 
+export const isDefaultWait = (wait: string | undefined): boolean =>
+  wait === 'a slow request' || wait === 'a slow reply' || wait === 'a slow delivery';
+
 export class Time {
-  /** The file's `clock`. */
+  /** The file has the field `clock`. */
+  readonly isWritten: boolean;
+  /** That field, or else the length of the default wait. */
   readonly length: number;
   /** Of the fault, once it has struck. */
   jumpMs: number | undefined;
@@ -53,7 +58,6 @@ export class Time {
   /** The form in which the fault has struck. */
   wait: Wait | undefined;
   private readonly run: Host;
-  private readonly offered = new Set<string>();
   private readonly started: Program[] = [];
   private readonly stops: readonly number[];
   /** The stretches that are under way, each with the time from which on its statements get no faults. */
@@ -65,7 +69,8 @@ export class Time {
   constructor(run: Host) {
     this.run = run;
     this.stops = run.grain === 'coarse' ? FEW_STOPS : STOPS;
-    this.length = msOf(run.spec.clock ?? '');
+    this.isWritten = run.spec.clock !== undefined;
+    this.length = run.spec.clock === undefined ? longestHoldOf(run.spec) : msOf(run.spec.clock);
   }
 
   get isPassing(): boolean {
@@ -94,11 +99,10 @@ export class Time {
 
   /** Offers a point for each way to wait, and returns the one that the schedule has. A retry gets none of its own. */
   at<Offered extends Wait>(call: string, waits: readonly Offered[], effect?: Effect): Offered | undefined {
-    if (this.run.faults.injectedCount > 0 && this.offered.has(call)) return undefined;
-    this.offered.add(call);
+    if (this.run.faults.isRetry('wait', call)) return undefined;
     const mayKill = allowed([call === 'answer' ? 'restart' : 'kill-after'], this.run.spec, effect).length > 0;
     const wait = waits
-      .filter((each) => mayKill || each !== 'downtime')
+      .filter((each) => (this.isWritten ? mayKill || each !== 'downtime' : isDefaultWait(each)))
       .find((each) => this.run.faultAt(withCompanion(call, each), this.faults(effect)) !== undefined);
     this.wait ??= wait;
     return wait;
@@ -159,7 +163,7 @@ export class Time {
     const { run } = this;
     const before = this.passed;
     const running = new Map<string, Program>();
-    const jobs = [...new Map(jobsOf(run.spec).map((job) => [job.command, job])).values()];
+    const jobs = this.isWritten ? [...new Map(jobsOf(run.spec).map((job) => [job.command, job])).values()] : [];
     const stops = [...this.stops.filter((each) => each < ms), ms];
     let turn: number | undefined;
     let reviewedCount: number | undefined;

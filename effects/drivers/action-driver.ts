@@ -14,7 +14,7 @@ import type { Action, Effect } from '../file/spec.ts';
 import { hasWorker } from '../file/spec.ts';
 import { stateOf } from '../history/counts.ts';
 import { type CallEvent, callsIn } from '../history/events.ts';
-import { gapBefore } from '../history/gaps.ts';
+import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
 import type { Snapshot } from '../history/history.ts';
 import { isAtTransaction } from '../history/points.ts';
 import type { Sighting } from '../history/records.ts';
@@ -85,8 +85,9 @@ export class ActionDriver implements Driver {
     const { context, clients, tested, meeting } = this;
     await context.supervisor.ensureRunning();
     const scope = await this.prepareAndSend();
-    context.races.resumeWorker();
+    if (!context.isOvertaking) context.races.resumeWorker();
     await context.faults.within(scope, async () => {
+      if (context.isSequelEarly) await this.sendEarlySequel();
       await clients.letBuyersReturn();
       await this.watchBackgroundWork();
     });
@@ -97,6 +98,7 @@ export class ActionDriver implements Driver {
     this.records.lookUpSums(last);
     await context.tracer?.look();
     const outcomes = clients.attempts.map((attempt) => attempt.outcomes);
+    const mayBeOvertaken = this.earlySequels.length > 0 && this.session.mayBeOvertaken(tested, context.events);
     return {
       ...this.recorded(),
       ending: JSON.stringify([context.supervisor.restarts, meeting.points.met?.name, outcomes]),
@@ -104,6 +106,7 @@ export class ActionDriver implements Driver {
       isDone: tested.outcomes.do === 'ok',
       spared: this.spared,
       sequels: this.sequels.map(({ name }) => name),
+      earlySequels: mayBeOvertaken ? this.earlySequels.map(({ name }) => name) : [],
     };
   }
 
@@ -192,19 +195,46 @@ export class ActionDriver implements Driver {
   }
 
   /** The order goes on if the tested action was accepted, and no other request has met it. Its customer has paid by then. */
-  private get sequels(): readonly Action[] {
-    const { context, clients, tested, meeting } = this;
-    const { spec, faults, schedule, gaps } = context;
-    const isAccepted = tested.outcomes.do === 'ok' || (tested.isPending === true && hasWorker(spec));
+  private get nextActions(): readonly Action[] {
+    const { context, tested, meeting } = this;
+    const { spec, faults, schedule } = context;
+    const isAccepted = tested.outcomes.do === 'ok' || tested.isPending === true;
     const { met } = meeting.points;
     const isAlone = met === undefined || met.kind === 'copy' || met.kind === 'webhook';
     const hasLeft = schedule.some(({ fault }) => fault === 'never-returns' || fault === 'needs-action');
     if (faults.injectedCount === 0 || !isAccepted || !isAlone || hasLeft) return [];
-    const isTooLateFor = ({ unpaid, name }: Action) => unpaid === true || gapBefore(name, gaps) === 'pending';
-    const isUnsent = (action: Action) => !clients.attempts.some(({ effect }) => effect === action);
-    return sequelsOf(tested.effect, spec).filter(
-      (action) => isUnsent(action) && ![action, ...actionsBefore(action, spec)].some(isTooLateFor),
-    );
+    return sequelsOf(tested.effect, spec).filter((action) => !this.isTaken(action) && action.unpaid !== true);
+  }
+
+  private readonly isTaken = (action: Action): boolean => this.clients.attempts.some(({ effect }) => effect === action);
+
+  /** Those that can follow the background work. */
+  private get sequels(): readonly Action[] {
+    const { spec, gaps } = this.context;
+    if (this.tested.outcomes.do !== 'ok' && !hasWorker(spec)) return [];
+    const isTooLateFor = ({ unpaid, name }: Action) => unpaid === true || isBeforeEnd(gapBefore(name, gaps));
+    return this.nextActions.filter((action) => ![action, ...actionsBefore(action, spec)].some(isTooLateFor));
+  }
+
+  /** Those that need no further action before them. */
+  private get earlySequels(): readonly Action[] {
+    return this.nextActions.filter((action) => actionsBefore(action, this.context.spec).every(this.isTaken));
+  }
+
+  private async sendEarlySequel(): Promise<void> {
+    const { context, session, clients } = this;
+    await session.background.awaitFault();
+    const sequel = this.earlySequels.find(({ name }) => name === context.sequel);
+    const send = async () => {
+      if (sequel === undefined) return;
+      if (context.supervisor.restarts > 0) await clients.logInAgain(sequel);
+      if (!(await isPossible(clients.prepareFor(clients.first, sequel)))) return;
+      const attempt = clients.newAttempt(clients.first, sequel);
+      if (clients.begin(attempt)) await session.overtake(attempt, 'do');
+      await clients.carryOut(attempt);
+    };
+    await context.faults.within(null, () => context.log.recordingStatements(send));
+    context.endOvertaking();
   }
 
   private async sendSequel(): Promise<void> {
@@ -237,7 +267,7 @@ export class ActionDriver implements Driver {
     const { effect: sequel, outcomes } = clients.attempts.find(({ effect }) => effect.name === context.sequel) ?? {};
     const shouldSucceed = sequel?.after.includes(tested.effect.name) && sequel.atMost !== 0 && !context.isClientLate;
     const isStuck = shouldSucceed && tested.outcomes.do === 'ok' && outcomes?.do === 'refused';
-    return isStuck
+    return isStuck && !context.isSequelEarly
       ? [`${tested.effect.name} had succeeded, and then ${context.sequel} was refused, unlike without faults`]
       : [];
   }

@@ -15,7 +15,7 @@ import { horizonOf, nearHorizonOf, repairTimeOf } from '../file/horizon.ts';
 import { type Grain, lengthText } from '../file/lengths.ts';
 import { hasWorker } from '../file/spec.ts';
 import { CLIENT, callsIn, changesIn, isFault, PROGRAM } from '../history/events.ts';
-import { gapBefore } from '../history/gaps.ts';
+import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
 import { firstJobCallIn, hasFaultAtWorker } from '../history/jobs.ts';
 import { type Observer, readMidway, violationsAt, violationsWithoutRecords } from './readings.ts';
 import { RecordWatch } from './record-watch.ts';
@@ -47,19 +47,21 @@ export class BackgroundWork {
   /** Waits until the effects that were promised are there, and the program has settled. Its calls get faults meanwhile. */
   async awaitPromises(): Promise<void> {
     const { context } = this;
+    if (context.isOvertaking) return;
     context.races.resumeWorker();
     context.provider.pages.letCustomersPay();
     const hasNothingHappened = this.progress + context.supervisor.restarts === this.awaitedProgress;
     if (hasNothingHappened) return;
     await this.awaitEndOf(isUnfinished, () => this.patienceMs);
-    this.awaitedProgress = this.observer.isKeepingBack() ? -1 : this.progress + context.supervisor.restarts;
+    this.awaitedProgress =
+      this.observer.isKeepingBack() || context.isOvertaking ? -1 : this.progress + context.supervisor.restarts;
   }
 
   /** Waits for the run's gap before a request of this action or resource. */
   async awaitGap(name: string): Promise<void> {
     const { context, observer } = this;
     const gap = gapBefore(name, context.gaps);
-    if (gap === 0 || gap === 'pending') return;
+    if (gap === 0 || isBeforeEnd(gap) || context.isOvertaking) return;
     const turns = new Turns(context.deployment.dir);
     const isOver = () => gap !== 'last' && turns.count >= gap;
     const atRest = async (stretch: Stretch) => {
@@ -73,6 +75,12 @@ export class BackgroundWork {
     await this.advance({ mostMs: this.longestGapMs, atRest, isOver }, { awaitsJob: true });
     if (gap !== 'last' && !isOver()) context.isGapTooLong = true;
     await settle(context);
+  }
+
+  /** Waits for the fault of the schedule, which may be at a job that a timer has yet to begin. */
+  async awaitFault(): Promise<void> {
+    const { faults } = this.context;
+    await this.advance({ mostMs: this.longestGapMs, isOver: () => faults.injectedCount > 0 }, { awaitsJob: true });
   }
 
   /** A step of `given` may begin a saga of its own, as when a new customer gets an account at another service. */
@@ -89,9 +97,10 @@ export class BackgroundWork {
     const { context, observer } = this;
     const { time, scheduler, watchdog } = context;
     const hooks = { atRest: () => observer.tend(), grain: this.grainFor(false) };
+    if (context.isOvertaking) context.endOvertaking();
     watchdog.stopWatching();
-    await context.inBackground<unknown>(
-      () => time?.pass(ms, hooks) ?? scheduler.advance({ ...hooks, mostMs: ms, shown: 'always' }),
+    await context.inBackground<unknown>(() =>
+      time?.isWritten ? time.pass(ms, hooks) : scheduler.advance({ ...hooks, mostMs: ms, shown: 'always' }),
     );
     watchdog.throwIfHalted();
   }
@@ -100,7 +109,7 @@ export class BackgroundWork {
   async passHorizon(): Promise<void> {
     const { context } = this;
     const { time, spec, events } = context;
-    if (time === undefined) {
+    if (!time?.isWritten) {
       await this.passNearHorizon();
       const eventCount = events.length;
       await deliverLateCalls(context);
@@ -223,7 +232,7 @@ export class BackgroundWork {
 
   private async isBehind(isAwaited: (violation: Violation) => boolean): Promise<boolean> {
     const { context, observer } = this;
-    if (observer.isKeepingBack()) return false;
+    if (observer.isKeepingBack() || context.isOvertaking) return false;
     const awaitsSums = isAwaited === isUnmended && context.spec.always.some(({ terms }) => terms !== undefined);
     const reading = await readMidway(context, observer, awaitsSums ? 'end' : 'idle');
     if (reading instanceof CouldNotRun) return !violationsWithoutRecords(context, observer).some(isFinal);
@@ -245,7 +254,7 @@ export class BackgroundWork {
   private async advance(wait: Wait, { awaitsJob = false } = {}): Promise<void> {
     const { context } = this;
     const grain = this.grainFor(awaitsJob);
-    const shown = context.time === undefined ? 'before news' : 'always';
+    const shown = context.time?.isWritten ? 'always' : 'before news';
     context.watchdog.stopWatching();
     await context.inBackground(() => context.scheduler.advance({ ...wait, grain, shown }));
     context.watchdog.throwIfHalted();
@@ -255,7 +264,7 @@ export class BackgroundWork {
   private get patienceMs(): number {
     const { spec, time, faults, scheduler } = this.context;
     if (!scheduler.isVirtual) return Math.max(spec.limits.repairMs, spec.limits.runMs);
-    if (time === undefined) return horizonOf(spec);
+    if (!time?.isWritten) return horizonOf(spec);
     /** The scheduled jobs run only in the horizon of a written `clock`. They must not miss their turn, and no key may expire before. */
     if (jobsOf(spec).length > 0) return spec.limits.repairMs;
     return faults.injectedCount === 0 ? horizonOf(spec) : nearHorizonOf(spec);
@@ -283,7 +292,7 @@ export class BackgroundWork {
   private noteWaitInVain(ms: number): void {
     const { log, time, events } = this.context;
     const isNoted = events.some((event) => event.type === 'note' && event.isEndOfWait);
-    if (time !== undefined || isNoted) return;
+    if (time?.isWritten || isNoted) return;
     log.record({
       type: 'note',
       kind: 'other',

@@ -29,6 +29,8 @@ export interface Recording extends ClientHistory {
   readonly warnings?: readonly string[];
   /** The actions or verbs with which the order could go on after its fault. */
   readonly sequels?: readonly string[];
+  /** Those that could come before the background work that has followed the fault. */
+  readonly earlySequels?: readonly string[];
   /** The action that the run is about has succeeded. */
   readonly isDone?: boolean;
   /**

@@ -42,6 +42,7 @@ export class FaultPoints {
   private readonly placesOfWorker = new Set<string>();
   private readonly conditions: Conditions;
   private readonly latestIds = new Map<string, string | undefined>();
+  private readonly knownCalls = new Set<string>();
 
   constructor(schedule: FaultSchedule, conditions: Conditions) {
     this.injector = new Injector(schedule);
@@ -93,6 +94,13 @@ export class FaultPoints {
   noticeCaller({ place, caller }: Arrival): void {
     if (caller.isWorker) this.placesOfWorker.add(place);
     else this.placesOfWorker.delete(place);
+  }
+
+  /** A call that comes again after a fault is a retry. It needs no points for a `purpose` for which its first try has had them. */
+  isRetry(purpose: string, place: string): boolean {
+    const isKnown = this.knownCalls.has(`${purpose} ${place}`);
+    this.knownCalls.add(`${purpose} ${place}`);
+    return isKnown && this.injectedCount > 0;
   }
 
   /** Makes a point of the place, where one of these faults could be injected, and returns the one that is due there. */

@@ -8,7 +8,9 @@ import type { FaultName, FlowFaultName } from '../../harness/search/faults.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
 import { hasWorker } from '../file/spec.ts';
+import { gapBefore } from '../history/gaps.ts';
 import { isAtTransaction, parsePoint, withCompanion } from '../history/points.ts';
+import { orderOf } from './client-order.ts';
 import type { Attempt } from './client-pool.ts';
 import { type ConcurrentRequest, concurrentRequestsFor, isSentByClient } from './concurrent-requests.ts';
 import type { Session } from './session.ts';
@@ -93,12 +95,17 @@ export class MeetingPoints {
   }
 
   /** Whether the request can be sent at this moment. */
-  private canMeet(request: ConcurrentRequest): boolean {
-    const { context, deliveries } = this.session;
+  canMeet(request: ConcurrentRequest): boolean {
+    const { context, deliveries, requests } = this.session;
     if (context.time?.isTooLateToRepeat && this.isRepeat(request)) return false;
     if (request.kind === 'webhook') return deliveries.isOpen;
     if (request.kind === 'payment') return context.provider.pages.hasUnpaid;
-    if (request.kind === 'next') return this.tested.outcomes.do === 'ok' || this.tested.isPending === true;
+    if (request.kind === 'next') {
+      const { outcomes, isPending, customer } = this.tested;
+      if (outcomes.do === 'ok' || isPending === true) return true;
+      const isOnlyRival = gapBefore(request.name, context.gaps) === 'running';
+      return isOnlyRival && requests.canSend(orderOf(customer, request.action));
+    }
     const needsWithheldWebhook = request === this.planned && request.isLate === true;
     return !needsWithheldWebhook || deliveries.hasWithheld;
   }
@@ -110,7 +117,7 @@ export class MeetingPoints {
   private faultsFor(request: ConcurrentRequest, way: FlowFaultName): readonly FaultName[] {
     const { time, spec } = this.session.context;
     const action = this.tested.effect;
-    const delays = time?.faults(action) ?? [];
+    const delays = time?.isWritten ? time.faults(action) : [];
     /** A copy that follows at once is the fault `repeat`, so only its delayed form is new. */
     if (!request.faults.includes(way)) return request.kind === 'copy' && way === 'followed' ? delays : [];
     /**

@@ -37,7 +37,7 @@ export class Meeting {
   private readonly tested: Attempt;
   /** The concurrent request, if it could be prepared. For a copy, it is the tested attempt itself. */
   private second: Attempt | undefined;
-  private readonly offeredPlaces = new Set<string>();
+  private isCancelOpen = false;
   private readonly hold = new RivalHold();
 
   constructor(session: Session, clients: ClientPool, tested: Attempt) {
@@ -152,10 +152,8 @@ export class Meeting {
     /** A run with `beside` only collects the points for that request. If it could not be prepared, it must not get any. */
     const isUnprepared = this.second === undefined && !points.planned?.isLate;
     if (context.beside !== undefined && isUnprepared) return undefined;
-    /** A call that comes again after a fault is a retry. It gets no points, since its first try has had the same rivals. */
-    if (context.faults.injectedCount > 0 && this.offeredPlaces.has(place)) return undefined;
-    this.offeredPlaces.add(place);
-    if (!points.isDue(place, 'rival', label)) return undefined;
+    if (context.beside !== undefined && context.isFaultless) return this.tryCancel(arrival);
+    if (context.faults.isRetry('rival', place) || !points.isDue(place, 'rival', label)) return undefined;
     const run = () => (points.isAfterDelay ? this.runRivalAfterDelay(arrival) : this.runRival(arrival));
     return this.isOfJob(arrival) ? context.races.racing(run) : run();
   }
@@ -171,6 +169,19 @@ export class Meeting {
     if (second === tested) await this.session.sendOnce(tested, 'do');
     if (second !== undefined) await clients.carryOut(second);
     else if (points.planned?.kind === 'payment') this.context.provider.pages.payLate();
+  }
+
+  /** Finds out whether a cancel is accepted at any call. At the first ones, there may be nothing to cancel yet. */
+  private async tryCancel(arrival: Arrival): Promise<void> {
+    const { second, points } = this;
+    const isAccepted = second?.outcomes.do === 'ok' || second?.isPending === true;
+    if (isAccepted || this.isCancelOpen || points.planned === undefined || !points.canMeet(points.planned)) return;
+    delete second?.outcomes.do;
+    this.isCancelOpen = true;
+    await this.runRival(arrival);
+    void Promise.resolve(this.rivalEnded).then(() => {
+      this.isCancelOpen = false;
+    });
   }
 
   private isOfJob({ caller, isDelivery }: Arrival): boolean {
@@ -221,6 +232,7 @@ export class Meeting {
   private noteEndOfTestedAction(): void {
     const { tested } = this;
     const { planned } = this.points;
+    if (tested.outcomes.do !== 'ok' && tested.isPending !== true) return;
     const cancelsJob =
       tested.isPending === true && planned?.kind === 'own' && undoesAction(planned.action, tested.effect);
     tested.isLeft = planned?.kind === 'next' || (cancelsJob && mayQueueJob(tested.effect, this.context.spec));

@@ -144,7 +144,10 @@ export class ResourceDriver implements Driver {
     );
     const outcomes = this.flows.map(({ orders }) => orders[0]?.outcomes);
     const ending = JSON.stringify([context.supervisor.restarts, races, outcomes]);
-    return { ...this.recorded(), ending, warnings: this.rivals.warnings, sequels: this.sequels };
+    const mayBeOvertaken = ({ orders: [order], from, to }: Flow) =>
+      order !== undefined && session.mayBeOvertaken(order, context.events.slice(from, to));
+    const earlySequels = this.sequels.length > 0 && this.flows.some(mayBeOvertaken) ? this.sequels : [];
+    return { ...this.recorded(), ending, warnings: this.rivals.warnings, sequels: this.sequels, earlySequels };
   }
 
   private newOrder(resource: Effect, flow: Flow): ClientOrder {
@@ -173,6 +176,7 @@ export class ResourceDriver implements Driver {
       const hasMetFault = isFirstFlow && !scope.isSpared && context.faults.injectedCount > 0;
       if (hasMetFault && (await this.offerSequel(flow, step))) break;
     }
+    context.endOvertaking();
     /** Finishes the order that the fault `overlap-other` has begun. */
     for (const other of flow.orders.slice(1)) {
       const outcome = await session.sendUntilClear(other, first);
@@ -194,7 +198,8 @@ export class ResourceDriver implements Driver {
     if (!isAlone || routeOf(order.effect, verb) === undefined) return false;
     this.sequels.push(verb);
     if (this.context.sequel !== verb) return false;
-    await session.background.awaitPromises();
+    if (this.context.isOvertaking) await this.context.log.recordingStatements(() => session.overtake(order, verb));
+    else await session.background.awaitPromises();
     await this.context.log.recordingStatements(() => this.runStep(flow, { ...step, verb }));
     return true;
   }
@@ -224,7 +229,7 @@ export class ResourceDriver implements Driver {
       flow.wasAwaited = true;
       await context.supervisor.awaitIdle();
       /** Under a written `clock`, the file's scheduled jobs would miss their turn, so time passes only after the last flow. */
-      if (context.time === undefined)
+      if (!context.time?.isWritten)
         await context.faults.within(!hasWorker(context.spec) ? null : scope, () =>
           session.background.passNearHorizon(),
         );

@@ -75,6 +75,7 @@ export class RunContext {
   readonly isClientLate: boolean;
   readonly isPatient: boolean;
   readonly sequel: string | undefined;
+  readonly isSequelEarly: boolean;
   readonly grain: Grain;
 
   /** It makes the names and ids of this run differ from those of every other. */
@@ -91,7 +92,7 @@ export class RunContext {
   readonly polls: Polls;
   readonly lookups: Lookups;
   readonly provider: Provider;
-  /** Undefined unless the file has a written `clock`, and that works. */
+  /** Undefined in real time, and in an older file without `clock`. */
   readonly time: Time | undefined;
   /** Only in the replay of a failure. */
   readonly tracer: Tracer | undefined;
@@ -108,6 +109,7 @@ export class RunContext {
   isGapTooLong = false;
   /** A slow timer has caused the `problem` of the watchdog. */
   isProblemLate = false;
+  private hasOvertaken = false;
   private driver: Driver | undefined;
 
   /** The values of the placeholders. */
@@ -135,6 +137,7 @@ export class RunContext {
     this.isPatient = options.isPatient ?? false;
     this.isClientLate = options.isClientLate === true || this.isPatient;
     this.sequel = options.sequel;
+    this.isSequelEarly = options.isSequelEarly ?? false;
     this.grain = options.grain ?? 'coarse';
     this.faults = new FaultPoints(schedule, {
       isSpared: (place) => this.time?.spares(place) === true,
@@ -155,7 +158,7 @@ export class RunContext {
     });
     this.lookups = new Lookups(spec);
     this.provider = new Provider(this);
-    this.time = followers !== undefined && spec.clock !== undefined ? new Time(this) : undefined;
+    this.time = followers !== undefined && (spec.isSystem || spec.clock !== undefined) ? new Time(this) : undefined;
     const traced = queryFor(options.traced ?? null, spec);
     this.tracer = traced && new Tracer(this, traced, () => this.driver?.sight?.(traced));
     this.takeOverSite(options.watcher);
@@ -164,6 +167,16 @@ export class RunContext {
   /** This is the first run of a search, which has no faults. Every later one is given its result as `root`. */
   get isFaultless(): boolean {
     return this.root === undefined;
+  }
+
+  /** From the fault until an early sequel has its response, the client waits for no background work, and no job begins. */
+  get isOvertaking(): boolean {
+    return this.isSequelEarly && this.faults.injectedCount > 0 && !this.hasOvertaken;
+  }
+
+  endOvertaking(): void {
+    this.hasOvertaken ||= this.isOvertaking;
+    this.races.resumeWorker();
   }
 
   get site(): Site {
@@ -266,7 +279,7 @@ export class RunContext {
 
   /** Providers let things expire only under a written `clock`. */
   get expiring(): Provider | undefined {
-    return this.time && this.provider;
+    return this.time?.isWritten ? this.provider : undefined;
   }
 
   /** From now on, what the program sends to the ports of the site belongs to this run. */

@@ -20,7 +20,10 @@ export interface RunOptions {
   readonly watcher: Watcher | undefined;
   /** The action that this run is about, if the file has actions. */
   readonly action?: Action | undefined;
-  /** The name of a concurrent request that is prepared but not sent. Such a run finds the points at which it could be sent. */
+  /**
+   * The name of a concurrent request that is prepared but not sent. Such a run finds the points at which it could be sent.
+   * Without a `root`, it is a cancel, and is sent at each call until it is accepted.
+   */
   readonly beside?: string | undefined;
   /** Nothing is expected after the last response, so the run waits for the program only if it finds a violation. */
   readonly isHurried?: boolean;
@@ -36,6 +39,8 @@ export interface RunOptions {
   readonly isPatient?: boolean;
   /** The action or verb with which the order goes on after its fault. */
   readonly sequel?: string;
+  /** It is sent before the background work that follows the fault. */
+  readonly isSequelEarly?: boolean;
   /** How large the steps of the clock are. */
   readonly grain?: Grain;
   /** The name of a book, list or invariant that is read at each step. */

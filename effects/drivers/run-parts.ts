@@ -23,6 +23,7 @@ export interface RunParts extends Setting, Pick<Watchdog, 'until' | 'pause' | 'd
   readonly root: Baseline | undefined;
   readonly action: Action | undefined;
   readonly isFaultless: boolean;
+  readonly isOvertaking: boolean;
   readonly events: readonly Event[];
   readonly log: EventLog;
   readonly faults: FaultPoints;

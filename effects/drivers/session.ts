@@ -7,6 +7,7 @@ import { preciseTime } from '../../io/clock.ts';
 import { retryDelaysOf } from '../file/horizon.ts';
 import {
   hasWorker,
+  isAskedFor,
   isFirst,
   isRefusedLater,
   type Route,
@@ -19,6 +20,7 @@ import {
   type CallEvent,
   CLIENT,
   callsIn,
+  type Event,
   hasStoredError,
   isFault,
   isInternal,
@@ -27,6 +29,8 @@ import {
   PROGRAM,
 } from '../history/events.ts';
 import { hasFaultAtWorker } from '../history/jobs.ts';
+import { hasWorkAfterFault } from '../history/news.ts';
+import { unseen } from '../history/unseen.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import { BackgroundWork } from './background-work.ts';
 import { type Client, type ClientOf, httpClient, type Message, pathOf, type Sending } from './client.ts';
@@ -147,6 +151,24 @@ export class Session {
     return order.outcomes[verb] ?? 'unknown';
   }
 
+  /** Sends the first try of an early sequel. */
+  async overtake(order: ClientOrder, verb: WritingVerb): Promise<void> {
+    const { context } = this;
+    await settle(context);
+    const text = `sends ${context.sequel} before the background work is done`;
+    context.record({ type: 'note', kind: 'other', party: CLIENT, text, isInjection: true });
+    await this.sendOnce(order, verb);
+    context.endOvertaking();
+  }
+
+  /** Whether these events of an order have work that its next request could come before. An older file only says so. */
+  mayBeOvertaken({ effect }: ClientOrder, events: readonly Event[]): boolean {
+    const { context } = this;
+    const isPossible = isAskedFor('rival', context.spec, effect) && hasWorkAfterFault(events);
+    if (isPossible && !context.spec.isSystem) context.unseen.push(unseen('early-sequel'));
+    return isPossible && context.spec.isSystem;
+  }
+
   /** Waits until the worker has done what the responses so far have promised. It returns at once if the file has no worker. */
   async awaitWorker(): Promise<void> {
     if (hasWorker(this.context.spec)) await this.background.awaitPromises();
@@ -208,7 +230,7 @@ export class Session {
     const { context } = this;
     if (order.isSentAhead === true) return;
     await this.background.awaitPromises();
-    if (order.isLeft === true || isRefusedLater(order.effect, context.spec)) return;
+    if (order.isLeft === true || context.isOvertaking || isRefusedLater(order.effect, context.spec)) return;
     /** With actions, a concurrent request is a fault too, although no event is marked with it. */
     const mayHaveMetRequest = order.customer !== undefined && context.faults.injectedCount > 0;
     const wasUndisturbed = !mayHaveMetRequest && !context.events.some(isFault);

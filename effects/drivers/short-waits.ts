@@ -12,7 +12,7 @@ export function settle(context: RunParts): Promise<void> {
   const calmMs = Math.max(LEAST_SETTLE_MS, context.spec.limits.settleMs);
   return context.inBackground(async () => {
     watchdog.stopWatching();
-    await scheduler.advance({ calmMs, mostMs: MAX_SETTLES * calmMs });
+    await scheduler.advance({ calmMs, mostMs: MAX_SETTLES * calmMs, isOver: () => context.isOvertaking });
     watchdog.watch('a call to a service', false);
     await context.until(provider.idle());
     watchdog.throwIfHalted();

@@ -34,7 +34,6 @@ function rivalsOf(step: Step): readonly Rival[] {
 export class StepRivals {
   /** The step whose request is under way. */
   private step: Step | undefined;
-  private readonly offeredPlaces = new Set<string>();
   /** Resolves when the rival has its response. A run has at most one. */
   private rivalEnded: Promise<unknown> | undefined;
   private readonly hold = new RivalHold();
@@ -46,7 +45,6 @@ export class StepRivals {
   /** Offers rivals while `send` sends the step's request, and then waits for the one that was sent. */
   async during<T>(step: Step, send: () => Promise<T>): Promise<T> {
     this.step = step;
-    this.offeredPlaces.clear();
     const outcome = await send().finally(() => {
       this.step = undefined;
     });
@@ -59,9 +57,7 @@ export class StepRivals {
     const { step } = this;
     if (step === undefined || this.rivalEnded !== undefined || caller.isWorker || !isAtStore(place)) return undefined;
     const { faults } = step.session.context;
-    /** A call that comes again after a fault is a retry. It gets no points, since its first try has had the same rivals. */
-    if (faults.injectedCount > 0 && this.offeredPlaces.has(place)) return undefined;
-    this.offeredPlaces.add(place);
+    if (faults.isRetry(`${step.order.name} ${step.verb}`, place)) return undefined;
     const due = rivalsOf(step).find(({ name }) => faults.offer(withCompanion(place, name), ['rival']) !== undefined);
     return due && this.run(due, step, label);
   }

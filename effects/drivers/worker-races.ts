@@ -50,7 +50,6 @@ export class WorkerRaces {
   private resume: (() => void) | undefined;
   /** A consumer with a port cannot be paused, so its deliveries wait for this. */
   private resumed: Promise<void> | undefined;
-  private readonly offeredPlaces = new Set<string>();
   /** A run has at most one forced race. */
   private state: 'before race' | 'in race' | 'after race' = 'before race';
 
@@ -62,7 +61,11 @@ export class WorkerRaces {
   track<T>(request: Promise<T>, name?: string): Promise<T> {
     const { context } = this;
     if (!hasWorker(context.spec)) return request;
-    const ended = request.catch(() => {}).finally(() => this.openRequests.delete(ended));
+    const noteEnd = () => {
+      this.openRequests.delete(ended);
+      if (context.isOvertaking) this.pauseWorker();
+    };
+    const ended: Promise<void> = request.then(noteEnd, noteEnd);
     this.openRequests.add(ended);
     this.latestRequest = name;
     const resumeIfStuck = () => this.openRequests.has(ended) && this.resumeWorker();
@@ -93,6 +96,7 @@ export class WorkerRaces {
     this.hasHeldJobInVain ||= awaited.some((request) => openRequests.has(request));
     /** The job's further calls do not wait for these requests again. */
     for (const request of awaited) openRequests.delete(request);
+    await this.resumed;
   }
 
   /** Lets the jobs go on that are held for a response. */
@@ -133,9 +137,7 @@ export class WorkerRaces {
   holdIfDue(arrival: Arrival): Promise<void> | undefined {
     const { spec, faults, time, action } = this.context;
     if (!(hasWorker(spec) || hasReplicas(spec)) || !CAN_TELL_CALLERS || this.state !== 'before race') return undefined;
-    /** A call that comes again after a fault is a retry. It gets no points, since its first try has had the same rivals. */
-    if (faults.injectedCount > 0 && this.offeredPlaces.has(arrival.place)) return undefined;
-    this.offeredPlaces.add(arrival.place);
+    if (faults.isRetry('worker', arrival.place)) return undefined;
     const rival = allowed(['rival'], spec, action);
     const offer = (companion: string, names: readonly FaultName[]) =>
       names.length === 0 ? undefined : faults.offer(withCompanion(arrival.place, companion), names);
@@ -150,7 +152,7 @@ export class WorkerRaces {
      * it is offered here only for a second instance.
      */
     const mayBeDelayed = hasReplicas(spec) && rival.length > 0 && arrival.holdsLock !== true;
-    const delay = mayBeDelayed ? (time?.faults(action) ?? []) : [];
+    const delay = mayBeDelayed && time?.isWritten ? time.faults(action) : [];
     const due = offer(ANOTHER_CONSUMER, [...rival, ...delay]);
     if (due !== undefined) return this.raceWithConsumer(arrival, due === 'time-passes');
     const { sendCopy } = this;

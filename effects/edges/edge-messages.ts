@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import type { MessageFault } from '../../harness/search/faults.ts';
-import { WAITS } from '../clock/time.ts';
+import { WAITS, type Wait } from '../clock/time.ts';
 import { shapeOfKey } from '../database/commands.ts';
 import type { Field } from '../history/content.ts';
 import type { CallEvent, MessageSort } from '../history/events.ts';
@@ -40,6 +40,14 @@ const FAULTS: Readonly<Record<MessageSort, readonly MessageFault[]>> = {
   ack: ['request-lost'],
 };
 
+const WAITS_AT: Readonly<Record<MessageSort, readonly Wait[]>> = {
+  read: WAITS,
+  call: WAITS,
+  publish: ['a slow request'],
+  deliver: ['a slow delivery'],
+  ack: [],
+};
+
 /** A word such as `v2` or `2pc`, which has a digit and is no id. */
 const WORD_WITH_DIGIT = /^(v\d+|\d[g-z][a-z]*)$/;
 
@@ -71,7 +79,7 @@ export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void
   if (!isRoutine) polls.noticeCall(place);
   const isPossible = (fault: MessageFault) =>
     fault === 'restart' ? message.mayRestartCallee : caller.service.hasFaults;
-  const isRequest = sort === 'read' || sort === 'call';
+  const mayBeHeld = !isRoutine && sort !== 'ack' && caller.service.hasFaults;
   await path.pass({
     caller,
     callee,
@@ -80,8 +88,9 @@ export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void
     isGone,
     isWrite: sort === 'call' || sort === 'publish',
     isDelivery: sort === 'deliver',
-    mayBeHeld: !isRoutine && sort !== 'ack' && caller.service.hasFaults,
-    ...(isRequest && !isRoutine && caller.service.hasFaults && { waits: WAITS }),
+    isCall: sort === 'read' || sort === 'call',
+    mayBeHeld,
+    ...(mayBeHeld && { waits: WAITS_AT[sort] }),
     admit: () => ({
       faults: FAULTS[sort].filter(isPossible),
       isSpared: isRoutine,

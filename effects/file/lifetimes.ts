@@ -1,5 +1,5 @@
 /** How long a provider keeps a key, a hold and a payment page, under a clock. In ms. */
-import { HOUR, msOf } from './lengths.ts';
+import { HOUR, MINUTE, msOf } from './lengths.ts';
 import type { PresetName } from './schema.ts';
 import type { Service, Spec } from './spec.ts';
 
@@ -34,4 +34,10 @@ export const longestDowntimeOf = (spec: Spec): number =>
     spec.services.some(({ expires }) => expires?.key) ? Infinity : retryWindowOf(spec),
   );
 
-export const longestHoldOf = (spec: Spec): number => Math.min(longestDowntimeOf(spec), spec.limits.holdMs ?? Infinity);
+/** It outlasts a timeout of five minutes. A backoff that has grown for so long still ends within the horizon. */
+const DEFAULT_WAIT_MS = 6 * MINUTE;
+
+export const longestHoldOf = (spec: Spec): number =>
+  spec.clock === undefined
+    ? (spec.limits.holdMs ?? DEFAULT_WAIT_MS)
+    : Math.min(longestDowntimeOf(spec), spec.limits.holdMs ?? Infinity);

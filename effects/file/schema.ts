@@ -356,7 +356,7 @@ export const effectsFileSchema = z.strictObject({
         .min(1_000)
         .optional()
         .describe(
-          'Under `clock`, the longest time for which a call is held. The default is 23 hours, or the whole of `clock` if a service sets `expires.key`.',
+          'The longest time for which `time-passes` holds a message. The default is 6 minutes. Under `clock` it is 23 hours, or the whole of `clock` if a service sets `expires.key`.',
         ),
       rivalMs: z
         .int()

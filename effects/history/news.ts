@@ -1,5 +1,5 @@
 /** Tells what is *news* while time passes, and what is only an idle program's polls and heartbeats. */
-import { type CallEvent, changesIn, type Event, isOwnCall } from './events.ts';
+import { type CallEvent, callsIn, changesIn, type Event, isFault, isOwnCall } from './events.ts';
 import { isJobCall } from './jobs.ts';
 import { hasChangedRows, hasFoundNothing, reportsChangedRows } from './statements.ts';
 
@@ -31,5 +31,19 @@ export function newsIn(events: readonly Event[], knownCalls: Set<string>): reado
     if (knownCalls.has(call) || !isNewsOnce(event)) return false;
     knownCalls.add(call);
     return true;
+  });
+}
+
+/** Calls that are further apart may have a sleep between them. */
+const PAUSE_MS = 50;
+
+/** Whether background work has followed a fault, with a moment in between at which the program rested: a response, or a pause. */
+export function hasWorkAfterFault(events: readonly Event[]): boolean {
+  const faultIndex = events.findIndex(isFault);
+  const calls = faultIndex < 0 ? [] : callsIn(newsIn(events.slice(faultIndex), new Set()));
+  return calls.some(({ phase, isOfWorker, clockMs = 0 }, index) => {
+    const previous = calls[index - 1] ?? events[faultIndex];
+    const followsRequest = previous?.type === 'call' && previous.phase !== 'background' && !previous.isOfWorker;
+    return (phase === 'background' || isOfWorker) && (followsRequest || clockMs - (previous?.clockMs ?? 0) >= PAUSE_MS);
   });
 }

@@ -42,6 +42,11 @@ const MET = {
   'unheld-statement':
     'a race inside "{statement}", which may check and act in one, as a trigger does: MySQL cannot be held before it commits that',
   timers: 'timeouts, leases and keys that run out during a request or a job: that needs "clock" in the file',
+  'no-wait': 'timeouts and timers while a call or a delivery is slow: in real time, none is held for long',
+  'early-sequel':
+    "an order's next action before the background work that follows a fault: only version 3 of the file tries that",
+  'cancel-as-rival':
+    'single faults in {cancel}: it was refused in a run of its own, so it was sent only while {action} ran. If it should work later too, check its "after"',
   'late-work':
     'what the program does after a pause of more than limits.settleMs, or of limits.repairMs after a fault in the background',
   'no-job': 'faults at the worker: within the horizon, the harness saw only polls of it, or nothing',
@@ -65,6 +70,8 @@ const MET = {
 
 /** The limits of the method, which hold for every program of its kind. */
 const GENERAL = {
+  'default-wait':
+    'a message that waits for more than {wait}, a wait together with another fault or request, and keys that run out: that needs "clock" in the file',
   'long-timers':
     'timers of more than {clock}, clocks that differ, a job that misses its turn, and faults at statements that a timer sends',
   'long-waits': "a call that waits for more than {wait}, and a client's repeat after {repeat}",

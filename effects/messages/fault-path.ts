@@ -83,9 +83,13 @@ export class FaultPath {
     const { run } = this;
     const { place, label, waits, effect, isGone } = message;
     const sent = this.eventOf(message);
+    const jumpMsBefore = run.time?.jumpMs;
     if (message.mayBeHeld) await run.meet(message);
     const wait = waits && run.time?.at(place, waits, effect);
-    if (wait === 'a slow request') await run.time?.hold(label, isGone);
+    if (wait === 'a slow request' || wait === 'a slow delivery') await run.time?.hold(label, isGone);
+    /** A call whose caller has given up while time passed would come `late`, which the file may rule out. */
+    const isLate = message.isCall === true && run.time?.jumpMs !== jumpMsBefore && isGone();
+    if (isLate && allowed(['late'], run.spec, effect).length === 0) return undefined;
 
     const admitted = message.admit(wait);
     if (admitted === undefined) return undefined;

@@ -24,6 +24,8 @@ export interface Arrival {
 
 export interface Message extends Arrival {
   readonly callee: string;
+  /** It is a request to a provider or to another service. */
+  readonly isCall?: boolean;
   /** A rival may meet it. */
   readonly mayBeHeld: boolean;
   /** The ways in which time may pass at it. */

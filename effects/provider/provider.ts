@@ -7,7 +7,7 @@ import { isNestedTooDeeply, MAX_NESTING } from '../../io/values.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
 import { type Time, WAITS, type Wait } from '../clock/time.ts';
 import { type Lookups, nearestOf } from '../file/lookups.ts';
-import { allowed, isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
+import { isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
 import { type CallEvent, callsIn, type Event, type Phase } from '../history/events.ts';
 import { isProviderWrite } from '../history/points.ts';
 import type { FaultPath } from '../messages/fault-path.ts';
@@ -185,7 +185,7 @@ export class Provider {
 
   /** Only a written `clock` moves the time of events, so whether two have the same second does not depend on the machine. */
   private stamp(): number {
-    const offset = this.host.time === undefined ? 0 : this.host.deployment.offset;
+    const offset = this.host.time?.isWritten ? this.host.deployment.offset : 0;
     this.epoch ??= 1000 * Math.floor(this.host.now() / 1000) - offset;
     return Math.floor((this.epoch + offset) / 1000);
   }
@@ -195,19 +195,16 @@ export class Provider {
     return backend === undefined ? Infinity : endOf(backend.service, thing) - this.host.now();
   }
 
-  /** A call is dropped if its caller has given up while time passed, and the file says that no request comes `late`. */
   private async pass(
     { backend: { service }, response, caller }: Wire,
     request: Request,
     message: Pick<Message, 'place' | 'mayBeHeld' | 'waits' | 'effect' | 'admit'>,
   ): Promise<void> {
     const { host } = this;
-    const { place, effect } = message;
-    const [isWrite, isGone, jumped] = [isProviderWrite(place), () => response.destroyed, host.time?.jumpMs];
+    const { place } = message;
+    const [isWrite, isGone] = [isProviderWrite(place), () => response.destroyed];
     const admit: Message['admit'] = (wait) => {
       if (wait === 'a slow customer') this.pages.isSlow = true;
-      if (jumped !== host.time?.jumpMs && isGone() && allowed(['late'], host.spec, effect).length === 0)
-        return undefined;
       if (!isWrite) host.polls.noticeCall(place);
       const admitted = message.admit(wait);
       const facts = { label: labelOf(service, request), otherKey: otherKeyIn(service, request), phase: host.phase };
@@ -218,6 +215,7 @@ export class Provider {
       caller,
       callee: service.name,
       label: routeText(request),
+      isCall: true,
       isWrite,
       isGone,
       admit,

@@ -6,6 +6,7 @@ import { type InputProblem, LIMITS, type Parsed, parsed, pointerOf } from '../..
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import { nearestName } from '../../model/nearest-name.ts';
 import { checkFlows } from '../file/flows.ts';
+import { horizonOf } from '../file/horizon.ts';
 import type { Problem } from '../file/problem.ts';
 import { effectsFileSchema, SUBJECT_KINDS } from '../file/schema.ts';
 import {
@@ -164,8 +165,9 @@ function checkSubject(spec: Spec, problem: Problem, isOfHooks: boolean): void {
     'Version 1 has no "clock".',
     'Write "version": 2.',
   );
-  const isHoldIdle = spec.clock === undefined && 'holdMs' in spec.limits;
-  problem(isHoldIdle, ['limits', 'holdMs'], 'No time passes.', 'Add "clock", or remove it.');
+  const isHoldIdle = spec.clock === undefined && (spec.limits.holdMs ?? 0) > (spec.isSystem ? horizonOf(spec) : 0);
+  const whyIdle = spec.isSystem ? 'It is longer than the horizon.' : 'No time passes.';
+  problem(isHoldIdle, ['limits', 'holdMs'], whyIdle, 'Add "clock", or remove it.');
   const { kind } = spec;
   if (kinds.length === 0 && !hasOnlyCommands(spec)) return;
   const { idle, check } = PROGRAM_KINDS[kind];

@@ -4,6 +4,7 @@
  */
 import { boundLimits, type Effort } from '../../properties/results/effort.ts';
 import { msOf } from '../file/lengths.ts';
+import { longestHoldOf } from '../file/lifetimes.ts';
 import type { Spec } from '../file/spec.ts';
 import { databasesOf, hasRedis, hasReplicas } from '../file/spec.ts';
 
@@ -14,8 +15,10 @@ export const effortOf = (spec: Spec): Effort => ({
 });
 
 /** Raising a `harder` limit makes the test stricter, and raising a `laxer` one lets more programs pass. */
-function boundsOf({ limits, clock }: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
-  const holdMs = clock === undefined ? {} : { holdMs: Math.min(msOf(clock), limits.holdMs ?? Infinity) };
+function boundsOf(spec: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
+  const { limits, clock } = spec;
+  const ofDefaultWait = spec.isSystem ? { holdMs: longestHoldOf(spec) } : {};
+  const holdMs = clock === undefined ? ofDefaultWait : { holdMs: Math.min(msOf(clock), limits.holdMs ?? Infinity) };
   const { atLeast, atMost } = boundLimits<Record<string, number>>(
     { ...limits, ...holdMs },
     { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs', 'holdMs'], laxer: ['runMs', 'calls'] },

@@ -19,7 +19,7 @@ export type Play = (part: Part) => Promise<Run | undefined>;
 const MAX_TURNS = 8;
 const EVERY_GAP: readonly Gap[] = [...Array.from({ length: MAX_TURNS }, (_, index) => index + 1), 'last'];
 
-const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
+export const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
 
 /** The gaps that may help a request which is refused. A cancel may work only while the job that it cancels is pending. */
 function gapsToTry(name: string, spec: Spec): readonly Gap[] {
@@ -51,6 +51,10 @@ async function withRefusalOvercome(refused: Run, part: Part, spec: Spec, play: P
   }
   return refused;
 }
+
+/** The actions that get a run of their own. */
+export const testedActionsOf = ({ actions }: Spec, gaps: Gaps = {}): readonly Action[] =>
+  actions.filter(({ name }) => gapBefore(name, gaps) !== 'running');
 
 /** The requests of an action's run whose gap varies: the action itself, and a buyer's return page after it. */
 function stepsOf(action: Action, { sentActions = [] }: Run): readonly string[] {
@@ -98,7 +102,7 @@ export async function withLaterGaps(
   play: Play,
 ): Promise<Run> {
   if (!hasWorker(spec) && !root.hasBackground) return root;
-  const steps = spec.actions.flatMap((action, index) =>
+  const steps = testedActionsOf(spec, root.gaps).flatMap((action, index) =>
     stepsOf(action, runs[index] ?? root).map((step) => ({ action, step })),
   );
   const allTried = (await pooled(steps, jobs, ({ action, step }) => playLaterGaps(action, step, root, play))).flat();

@@ -52,6 +52,7 @@ export type Part = {
   | 'isOutageLong'
   | 'isPatient'
   | 'sequel'
+  | 'isSequelEarly'
 >;
 
 export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'> {

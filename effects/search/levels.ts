@@ -34,6 +34,10 @@ export const isAtPort = ({ schedule }: Node<Run>): boolean =>
 export const isAtOneTransaction = ({ schedule }: Node<Run>): boolean =>
   schedule.length === 1 && isAtTransaction(schedule[0]?.at ?? '');
 
+/** The clock was given up after the schedule had been planned. "Not seen" says so. */
+const lacksClock = ({ schedule, run }: Node<Run>): boolean =>
+  run.whyRealTime !== undefined && schedule.some(({ fault }) => fault === 'time-passes');
+
 export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isReplay: boolean, stop: Stop): CheckVerdict {
   const { faults, planned, possible, nodes } = level;
   const unjudged = nodes.find(({ run }) => run.unjudged !== null);
@@ -45,7 +49,8 @@ export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isRepla
   if (nodes.length < planned && !mayBePartial)
     return notJudged(`${nodes.length} of ${planned} schedules were run: ${stop?.why ?? 'the others are in no shard'}`);
 
-  const mayVary = (node: Node<Run>) => isOfWorkerTimer(node, root) || isAtPort(node) || isAtOneTransaction(node);
+  const mayVary = (node: Node<Run>) =>
+    isOfWorkerTimer(node, root) || isAtPort(node) || isAtOneTransaction(node) || lacksClock(node);
   const mustBeReached = (node: Node<Run>) => mustBeComplete && (isReplay || !mayVary(node));
   const unreached = nodes.find((node) => isUnreached(node) && mustBeReached(node));
   if (unreached !== undefined)

@@ -35,8 +35,10 @@ function stillHolds({ code, facts }: Unseen, nodes: readonly Node<Run>[]): boole
     case 'between-writes':
       return !nodes.some(({ run }) => hasSeenTransactions(run));
     case 'counted-sleeps':
+    case 'default-wait':
       return !isRealTime;
     case 'late-work':
+    case 'no-wait':
       return isRealTime;
     default:
       return true;

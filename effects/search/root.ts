@@ -7,19 +7,22 @@ import { type Point, shapeOf } from '../../harness/search/tree.ts';
 import { pointerOf } from '../../model/input.ts';
 import { hasResponses } from '../database/transactions.ts';
 import { concurrentRequestsFor, needsPreparation } from '../drivers/concurrent-requests.ts';
+import { undoesAction } from '../file/flows.ts';
 import { type Miss, missedIn } from '../file/lookups.ts';
 import type { Action, Spec } from '../file/spec.ts';
+import type { Gaps } from '../history/gaps.ts';
 import { parsePoint } from '../history/points.ts';
-import { type Play, playAtBaseGaps, withLaterGaps } from './gap-search.ts';
+import { unseen } from '../history/unseen.ts';
+import { doesNotWork, type Play, playAtBaseGaps, testedActionsOf, withLaterGaps } from './gap-search.ts';
 import { hasPassed, type Run } from './run.ts';
 
 /** Undefined if the search was ended first. */
-export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Run | undefined> {
+export async function playRoot(spec: Spec, jobs: number, play: Play, gaps: Gaps = {}): Promise<Run | undefined> {
   /** A file without actions has one run. */
-  const actions = spec.actions.length === 0 ? [undefined] : spec.actions;
+  const actions = spec.actions.length === 0 ? [undefined] : testedActionsOf(spec, gaps);
   const playAll = (pollingTransactions: readonly string[]) =>
     pooled(actions, jobs, (action) =>
-      playAtBaseGaps({ schedule: [], root: undefined, action, pollingTransactions }, spec, play),
+      playAtBaseGaps({ schedule: [], root: undefined, action, pollingTransactions, gaps }, spec, play),
     );
   const firstRuns = await playAll([]);
   /** A poller is recognized only at the end of a run, when its commits have been numbered as points. So the runs are made again. */
@@ -33,13 +36,33 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
   if (runs.length < actions.length) return undefined;
 
   const failed = runs.find((run) => !hasPassed(run));
-  if (failed !== undefined) return excusedIfMisspelt(failed, runs, spec);
+  if (failed !== undefined)
+    return (await withCancelAsRival(failed, spec, jobs, play)) ?? excusedIfMisspelt(failed, runs, spec);
   const atBaseGaps = joined(runs);
   /** Only the jobs that have run an action are used, since any other would first have to start its own process. */
   const startedJobs = Math.min(jobs, actions.length);
   const root = atBaseGaps && (await withLaterGaps(atBaseGaps, runs, spec, startedJobs, play));
   if (root === undefined || !hasPassed(root)) return root;
   return withPreparedRequests(root, spec, startedJobs, play);
+}
+
+/**
+ * A workflow can be canceled only while it runs. So if a cancel was refused at every gap, it is sent during the action that it
+ * undoes. If it is accepted there, the root is made anew, with the cancel only as a rival.
+ */
+async function withCancelAsRival(failed: Run, spec: Spec, jobs: number, play: Play): Promise<Run | undefined> {
+  const cancel = testedActionsOf(spec, failed.gaps).find(({ name }) => name === failed.firstRefused);
+  if (!spec.isSystem || !doesNotWork(failed) || cancel === undefined) return undefined;
+  const gaps: Gaps = { ...failed.gaps, [cancel.name]: 'running' };
+  for (const action of spec.actions.filter((each) => undoesAction(cancel, each))) {
+    const trial = await play({ schedule: [], root: undefined, action, beside: cancel.name, gaps });
+    if (trial?.acceptedActions?.includes(cancel.name) !== true) continue;
+    const root = await playRoot(spec, jobs, play, gaps);
+    const answers = trial.answers.filter((signature) => signature.startsWith(`${cancel.name}.`));
+    const limit = unseen('cancel-as-rival', { cancel: cancel.name, action: action.name });
+    return root && { ...root, answers: [...root.answers, ...answers], unseen: [...(root.unseen ?? []), limit] };
+  }
+  return undefined;
 }
 
 const pollingTransactionsOf = (runs: readonly Run[]): string[] => [
@@ -93,7 +116,7 @@ function isPointOf({ action, request }: Pair, { id }: Point): boolean {
  * statements than it does alone. So each such pair gets a run without faults of its own, whose points replace those in the root.
  */
 async function withPreparedRequests(root: Run, spec: Spec, jobs: number, play: Play): Promise<Run> {
-  const pairs = spec.actions.flatMap((action) =>
+  const pairs = testedActionsOf(spec, root.gaps).flatMap((action) =>
     concurrentRequestsFor(action, spec)
       .filter((request) => request.faults.length > 0 && needsPreparation(request, action, spec))
       .map((request): Pair => ({ action, request })),

@@ -89,6 +89,7 @@ export const runSchema = playedSchema.extend({
   isGapTooLong: z.boolean().optional(),
   /** Only of a run with an empty schedule: its actions in the order in which they were sent, and the first request that failed. */
   sentActions: z.array(z.string()).optional(),
+  acceptedActions: z.array(z.string()).optional(),
   firstRefused: z.string().optional(),
   /** That was its very first request, before which no gap lies. */
   isRefusedAtOnce: z.boolean().optional(),
@@ -106,6 +107,7 @@ export const runSchema = playedSchema.extend({
   mayAskLater: z.boolean().optional(),
   /** The actions or verbs with which its order could go on. */
   sequels: z.array(z.string()).optional(),
+  earlySequels: z.array(z.string()).optional(),
   /** The program retried a call until its outage was over. */
   hasOutlastedOutage: z.boolean().optional(),
   /** Only under the clock: the length of its jump, and how far into that the caller gave up or a provider last changed. */

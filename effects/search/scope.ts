@@ -55,9 +55,8 @@ function canPrepare({ server, effects }: Spec): boolean | null {
 
 /** `not-seen.ts` drops those that the runs refute. */
 function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonly Unseen[] {
-  const { clock, server, installed, actions, services, effects } = spec;
+  const { server, installed, actions, services, effects } = spec;
   const [database] = databasesOf(spec);
-  const hasJobs = hasWorker(spec) || jobsOf(spec).length > 0;
   const hasStatements = database !== undefined || hasRedis(spec);
   const mocked = services.filter(({ upstream }) => upstream === undefined).map(({ name }) => name);
   const hasUncountedAmounts =
@@ -67,7 +66,7 @@ function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonl
     ...limitsOfPorts(spec, isContained),
     ...(spec.isSystem ? limitsOfSystem(spec) : limitsOfStartedServices(spec)),
     ...excludedFaultsOf(spec, cutsPower),
-    ...(clock === undefined ? [unseen(hasJobs ? 'timers' : 'timeouts')] : limitsOfClock(clock, spec)),
+    ...limitsOfClock(spec),
     unseen('uncounted-writes', { more: cutsPower ? '' : `, ${crashes}and fsync without --power-loss` }),
     unseen('counted-sleeps'),
     unseen('late-work'),
@@ -169,8 +168,11 @@ function excludedFaultsOf(spec: Spec, cutsPower: boolean): readonly Unseen[] {
   ];
 }
 
-function limitsOfClock(clock: string, spec: Spec): readonly Unseen[] {
+function limitsOfClock(spec: Spec): readonly Unseen[] {
+  const { clock } = spec;
   const wait = lengthText(longestHoldOf(spec));
+  if (clock === undefined && spec.isSystem) return [unseen('default-wait', { wait }), unseen('no-wait')];
+  if (clock === undefined) return [unseen(hasWorker(spec) || jobsOf(spec).length > 0 ? 'timers' : 'timeouts')];
   const repeat = lengthText(Math.min(retryWindowOf(spec), msOf(clock)));
   return [unseen('long-timers', { clock }), unseen('long-waits', { wait, repeat })];
 }

@@ -1,6 +1,7 @@
 /**
  * An order does not end with the request that has met a fault. So a schedule that passes is run again with a client that goes on:
- * - After a single fault, the client sends a *sequel*: a later action, an abort or an undo.
+ * - After a single fault, the client sends a *sequel*: a later action, an abort or an undo. It does so after the background work
+ *   that repairs the fault, and also *early*, before that work.
  * - If any request, a sequel too, was left without a clear response, a *patient* client asks again after time has passed.
  *
  * Neither counts as a fault. Each has a run of its own, since a retry or an undo could cover up what the fault has left.
@@ -22,10 +23,12 @@ export async function playWithSequels(part: Part, play: Play): Promise<Run | und
   if (answered === undefined || !hasPassed(answered)) return answered;
 
   const runs = [answered];
-  for (const sequel of schedule.length === 1 ? (answered.sequels ?? []) : []) {
-    const first = await play({ ...part, isPatient, sequel });
-    const needsPatience = !isPatient && hasPassed(first) && first?.mayAskLater === true;
-    const run = needsPatience ? await play({ ...part, isPatient: true, sequel }) : first;
+  const late = (answered.sequels ?? []).map((sequel): Part => ({ ...part, sequel, isPatient }));
+  const early = (plain.earlySequels ?? []).map((sequel): Part => ({ ...part, sequel, isSequelEarly: true }));
+  for (const goingOn of schedule.length === 1 ? [...late, ...early] : []) {
+    const first = await play(goingOn);
+    const needsPatience = !goingOn.isPatient && hasPassed(first) && first?.mayAskLater === true;
+    const run = needsPatience ? await play({ ...goingOn, isPatient: true }) : first;
     if (run === undefined || !hasPassed(run)) return run;
     runs.push(run);
   }

@@ -107,6 +107,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
       (context.isProblemLate || (isFaultless && unknownTimerReads.length > 0)) && { isProblemLate: true }),
     ...(scheduler.isVirtual && context.unanswered.size > 0 && { mayAskLater: true }),
     ...(recording.sequels && { sequels: [...recording.sequels] }),
+    ...(recording.earlySequels && { earlySequels: [...recording.earlySequels] }),
     ...(context.isGapTooLong && { isGapTooLong: true }),
     horizonMs: scheduler.isVirtual ? horizonOf(spec) : spec.limits.repairMs,
     ...((hasWorker(spec) || spec.isSystem) && workerFactsOf(context, history)),
@@ -132,12 +133,16 @@ function firstOfEachCase(violations: readonly Violation[]): readonly Violation[]
 }
 
 /** What the search of the gaps needs to know. */
-function requestsOf({ operations }: History): Pick<Run, 'sentActions' | 'firstRefused' | 'isRefusedAtOnce'> {
+function requestsOf({
+  operations,
+}: History): Pick<Run, 'sentActions' | 'acceptedActions' | 'firstRefused' | 'isRefusedAtOnce'> {
   const sent = inOrderOfBeginning(operations);
-  const refused = sent.find((operation) => !hasSucceeded(operation) && operation.isPending !== true);
+  const accepted = sent.filter((operation) => hasSucceeded(operation) || operation.isPending === true);
+  const refused = sent.find((operation) => !accepted.includes(operation));
   const isRefusedAtOnce = refused !== undefined && refused === sent[0];
   return {
     sentActions: sent.map(({ name }) => name),
+    acceptedActions: accepted.map(({ name }) => name),
     firstRefused: refused?.name,
     ...(isRefusedAtOnce && { isRefusedAtOnce }),
   };
@@ -146,7 +151,7 @@ function requestsOf({ operations }: History): Pick<Run, 'sentActions' | 'firstRe
 /** The fault points of the run. One has no faults if its call is a poll, or if the driver has `spared` it as the program's upkeep. */
 function pointsOf(context: RunContext, { spared = [] }: Recording): Run['points'] {
   const { points } = context.faults.injector;
-  const needed = context.spec.isSystem ? withoutNeedlessFaults(points, context.events) : points;
+  const needed = context.spec.isSystem ? withoutNeedlessFaults(points, context) : points;
   return needed.map((point) => {
     const isSpared = spared.includes(point.id) || isAtPoll(point, context) || isNeedlessSize(point, points);
     return { ...point, faults: isSpared ? [] : [...point.faults] };

@@ -21,6 +21,8 @@ export interface Point<Name extends string = FaultName> {
   /** The same for all tries of one call. */
   readonly call: string;
   readonly faults: readonly Name[];
+  /** No further fault follows one at this point, and it is no part of the run's shape. */
+  readonly isAlone?: true | undefined;
 }
 
 /** What the search needs to know of a run. A role adds what its report needs. */
@@ -41,7 +43,14 @@ export interface Played {
 }
 
 export const playedSchema = z.object({
-  points: z.array(z.object({ id: z.string(), call: z.string(), faults: z.array(faultNameSchema) })),
+  points: z.array(
+    z.object({
+      id: z.string(),
+      call: z.string(),
+      faults: z.array(faultNameSchema),
+      isAlone: z.literal(true).optional(),
+    }),
+  ),
   struck: z.array(z.int().min(0)),
   broken: z.array(z.string()),
   unjudged: z.string().nullable(),
@@ -60,7 +69,10 @@ export const isReached = ({ schedule, run }: Node): boolean => run.struck.length
 /** What follows a failure mostly follows from it, so a run that failed is not extended. */
 const canGrow = (node: Node): boolean => isReached(node) && node.run.broken.length === 0 && node.run.unjudged === null;
 
-const laterPoints = ({ run }: Node): readonly Point[] => run.points.slice((run.struck.at(-1) ?? -1) + 1);
+const laterPoints = ({ run }: Node): readonly Point[] => {
+  const latest = run.struck.at(-1) ?? -1;
+  return run.points[latest]?.isAlone ? [] : run.points.slice(latest + 1);
+};
 
 const extended = ({ schedule }: Node, { id, faults }: Point): FaultSchedule[] =>
   faults.map((fault) => [...schedule, { at: id, fault }]);
@@ -69,8 +81,10 @@ const extended = ({ schedule }: Node, { id, faults }: Point): FaultSchedule[] =>
 export const childrenOf = (node: Node): readonly FaultSchedule[] =>
   canGrow(node) ? laterPoints(node).flatMap((point) => extended(node, point)) : [];
 
-export const shapeOf = ({ points, ending }: Played): string =>
-  JSON.stringify([points.map(({ call }) => call).filter((call, index, all) => call !== all[index - 1]), ending]);
+export function shapeOf({ points, ending }: Played): string {
+  const calls = points.filter(({ isAlone }) => !isAlone).map(({ call }) => call);
+  return JSON.stringify([calls.filter((call, index) => call !== calls[index - 1]), ending]);
+}
 
 /**
  * The children of a level that three heuristics keep:
