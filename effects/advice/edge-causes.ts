@@ -10,6 +10,10 @@ export const EDGES = {
     cause: '{seen}',
     fix: 'let {service} record a compensation even if it finds nothing to undo, and refuse a step that arrives after its compensation',
   },
+  'edge/acted-meanwhile': {
+    cause: '{seen}',
+    fix: 'a timeout or a timer may act between any two steps: let the later step check, in one transaction with its write, that it is still wanted, and undo a result that comes too late',
+  },
   'edge/forgotten': {
     cause: '{seen}',
     fix: 'let {service} write what it promises to a store before it responds',

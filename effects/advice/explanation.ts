@@ -6,6 +6,8 @@ import { type CallEvent, CLIENT, callsIn, type Event, isOwnCall, PROGRAM } from 
 import type { History } from '../history/history.ts';
 import { deliveriesIn } from '../history/jobs.ts';
 import { lanesOf } from '../history/lanes.ts';
+import { hasChangedRows } from '../history/statements.ts';
+import { isDuringDelay } from '../history/time.ts';
 import { whyBranchesDiffer } from './branches.ts';
 import { diagnose } from './diagnosis.ts';
 import { undoes } from './evidence.ts';
@@ -53,8 +55,11 @@ export function explain(
   const printed = stderr === undefined ? [] : [programNote(`has on stderr: ${stderr}`)];
   const deliveries = isAcrossServices ? [] : deliveriesIn(history.events);
   const jobSteps = jobStepsOf(deliveries);
-  /** A worker's polls and heartbeats are left out, except for the statement by which it takes a job. */
-  const isWorthShowing = (event: Event) => event.type !== 'call' || event.isRoutine !== true || jobSteps.has(event);
+  /** A worker's polls and heartbeats are left out, except for the statement by which it takes a job, or writes during a delay. */
+  const writesMeanwhile = (call: CallEvent) =>
+    spec.isSystem && hasChangedRows(call) && isDuringDelay(call, history.events);
+  const isWorthShowing = (event: Event) =>
+    event.type !== 'call' || event.isRoutine !== true || jobSteps.has(event) || writesMeanwhile(event);
   const shown = [...shownEvents(spec, history, violations).filter(isWorthShowing), ...printed];
   const events = isAcrossServices ? shown.map(asNoteOfSystem) : shown;
   const lanes = isAcrossServices ? lanesByInstance(events) : lanesOf(events, root?.jobs, history.asides);

@@ -16,7 +16,7 @@ import {
 import { type CallEvent, CLIENT, callsIn, type Event, orderCountIn } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import { shareTable } from '../history/statements.ts';
-import { sentAt, timeOf } from '../history/time.ts';
+import { isDelay, isDuringDelay, passingText, sentAt, timeOf } from '../history/time.ts';
 import type { EDGES } from './edge-causes.ts';
 import { type FailureContext, faultText } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
@@ -77,6 +77,7 @@ export function whyAcrossEdges(
     forgotten(trace) ??
     neverRedelivered(trace) ??
     neverPublished(trace) ??
+    actedMeanwhile(trace) ??
     halfDone(trace) ??
     unknownPattern(trace);
 
@@ -124,6 +125,8 @@ function messageText({ sort, from, to, label, isStatement }: CallEvent): string 
 /** An outage is told once. */
 function faultsIn(events: readonly Event[]): string {
   const sentences = events.flatMap((event) => {
+    if (event.type === 'note' && isDelay(event))
+      return `the clock ${event.text} while ${passingText(event.delayMs ?? 0)}`;
     if (event.type === 'note') return event.isInjection ? `the ${event.party} ${event.text}` : [];
     if (event.type === 'late' || event.fault === null) return [];
     const response = event.status === undefined || event.fault === 'late' ? '' : `, which answered ${event.status}`;
@@ -144,14 +147,19 @@ function leadsTo(writes: readonly CallEvent[], message: CallEvent, events: reado
   return writes.some((write) => own.includes(write) || (onward !== undefined && timeOf(write) > timeOf(onward)));
 }
 
+/** A call has taken effect after a later one: it was `late`, or it was lost, and the client's next request came before its retry. */
 function overtaken({ events, calls, hit, suspects }: Trace): Pattern | undefined {
-  const culprits = hit?.fault === 'late' ? writesFor(hit, events) : [];
+  if (hit === undefined) return undefined;
+  const isSequel = (event: Event) => event.type === 'note' && event.isInjection && timeOf(event) > timeOf(hit);
+  const sequel = writesFor(hit, events).length === 0 ? events.find(isSequel) : undefined;
+  const retry = sequel && calls.find((call) => timeOf(call) > timeOf(sequel) && saySame(call, hit));
+  const culprits = retry !== undefined || hit.fault === 'late' ? writesFor(retry ?? hit, events) : [];
   const [write] = culprits;
-  if (hit === undefined || write === undefined || !leadsTo(suspects, hit, events)) return undefined;
+  if (write === undefined || !leadsTo(suspects, retry ?? hit, events)) return undefined;
   const isBetween = (call: CallEvent) => timeOf(call) > timeOf(hit) && timeOf(call) < timeOf(write);
   const later = calls.find((call) => isBetween(call) && call.sort === 'call' && call.to === hit.to);
   if (later === undefined || saySame(later, hit)) return undefined;
-  const text = `It arrived after ${later.label}, and ${nameOfWrite(write)} still took effect`;
+  const text = `${retry === undefined ? 'It' : 'The retry'} arrived after ${later.label}, and ${nameOfWrite(write)} still took effect`;
   return { code: 'edge/overtaken', text, service: hit.to, culprits };
 }
 
@@ -238,6 +246,16 @@ function raced({ events, calls, hit, writes }: Trace): Pattern | undefined {
     return { code: 'edge/race', text, culprits: [read, first, second] };
   }
   return undefined;
+}
+
+/** A timeout or a timer has written while a message was held. */
+function actedMeanwhile({ events, writes }: Trace): Pattern | undefined {
+  const culprits = writes.filter((write) => isDuringDelay(write, events));
+  const last = culprits.at(-1);
+  const later = writes.filter((write) => last !== undefined && timeOf(write) > timeOf(last));
+  if (later.length === 0) return undefined;
+  const text = `Meanwhile ${listOf(culprits.map(nameOfWrite))} took effect, and after the wait ${listOf(later.map(nameOfWrite))}`;
+  return { code: 'edge/acted-meanwhile', text, culprits: firstTwoOfEach(culprits) };
 }
 
 function halfDone({ hit, suspects, missing }: Trace): Pattern | undefined {

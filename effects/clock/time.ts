@@ -7,6 +7,7 @@
  */
 
 import type { FaultName, FaultSchedule } from '../../harness/search/faults.ts';
+import { preciseTime } from '../../io/clock.ts';
 import type { Values } from '../../io/values.ts';
 import { nearHorizonOf } from '../file/horizon.ts';
 import { FEW_STOPS, type Grain, JUMPS, msOf, STOPS } from '../file/lengths.ts';
@@ -138,6 +139,7 @@ export class Time {
     const { passed, turn } = await this.pass(ms, hooks, waiter);
     this.isJumping = false;
     delay.delayMs = passed;
+    delay.endedAt = preciseTime();
     if (!isFirst) return;
     this.turnMs = passed < ms || hooks.isOver?.() === true ? passed : turn;
     this.jumpMs = Math.min(ms, JUMPS.find((each) => each >= passed) ?? ms);

@@ -251,6 +251,8 @@ export interface NoteEvent extends Recorded {
   readonly passedMs?: number;
   /** Of the fault `time-passes`: how much time passed in the steps of the clock that follow. */
   delayMs?: number;
+  /** When that delay was over. */
+  endedAt?: number;
 }
 
 export type Event = CallEvent | LateEvent | NoteEvent;

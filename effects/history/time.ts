@@ -20,6 +20,9 @@ export const passedIn = (event: Event | undefined): number => (event?.type === '
 /** The fault `time-passes` delays something here. The time that passes at the end of every run is no such delay. */
 export const isDelay = (event: Event): boolean => event.type === 'note' && event.delayMs !== undefined;
 
+export const isDuringDelay = (call: CallEvent, events: readonly Event[]): boolean =>
+  events.some((each) => each.type === 'note' && timeOf(each) < timeOf(call) && timeOf(call) < (each.endedAt ?? 0));
+
 /** The name of the job that begins with this event. */
 export const jobIn = (event: Event | undefined): string | undefined => (event?.type === 'note' ? event.job : undefined);
 

@@ -30,6 +30,7 @@ const workflow = (cancel: object) => ({
 });
 
 const part = (role: string) => ({ run: `node late-commit.mjs ${role}`, port: 5000 });
+const RELAY_WITH_CLOCK = { ...RELAY, clock: '10m', services: { ...RELAY.services, wallet: part('wallet') } };
 const DEBITS = { at: 'wallet', call: 'GET /debits/{order}' };
 const BY_TIMER = {
   ...HEAD,
@@ -42,6 +43,7 @@ const BY_TIMER = {
   books: { debit: DEBITS },
   ...only('request-lost', 'rival'),
 };
+const WITH_WAITS = { ...BY_TIMER, ...only('time-passes', 'repeat') };
 const BY_WORKER = {
   ...BY_TIMER,
   env: { ...BY_TIMER.env, BY: 'worker', REDIS_URL: 'redis://queue:6379' },
@@ -55,9 +57,9 @@ const AS_RESOURCE = {
 };
 
 test.each([
-  ["a payment after the saga's timeout", SAGA, 'EFFECT-INVARIANT.money', /held .* while 31 seconds passed/],
-  ["a server's timer between two commits", RELAY, 'EFFECT-INVARIANT.sent', /held .*insert into messages/],
-  ['the same under a written clock', { ...RELAY, clock: '10m' }, 'EFFECT-INVARIANT.sent', /held the reply to/],
+  ["a payment after the saga's timeout", SAGA, 'EFFECT-INVARIANT.money', /holds deliver .* 31 seconds pass. Meanwhile/],
+  ["a server's timer between two commits", RELAY, 'EFFECT-INVARIANT.sent', /waited at "insert into messages/],
+  ['the same in a system with a clock', RELAY_WITH_CLOCK, 'EFFECT-INVARIANT.sent', /^the clock holds the reply to/],
   ['a cancel of a running workflow', workflow({ after: 'book' }), 'SAGA-LEAK.room', /room/],
   ['the same without "after"', workflow({}), 'SAGA-LEAK.room', /room/],
   ['an undo before the timer of a failed commit', BY_TIMER, 'SAGA-LEAK.debit', /refund before the background/],
@@ -66,20 +68,22 @@ test.each([
 ])('%s fails, and its twin passes', async (_, file, broken, cause) => {
   const wrong = await searched(file, { failFast: true });
   expect(failedIn(wrong)).toEqual([broken]);
-  expect.soft(wrong.cases.find(({ id }) => id === broken)?.finding?.cause).toMatch(cause);
+  expect(wrong.cases.find(({ id }) => id === broken)?.finding?.cause).toMatch(cause);
   const { exitCode, text } = await tested(repaired(file), { jobs: 1 });
   expect(exitCode, text).toBe(0);
 });
 
 test.each([
-  ['is switched off', only('repeat'), {}, 'all faults but repeat'],
-  ['is too short', { limits: { holdMs: 1_000 } }, {}, 'a message that waits for more than 1 second'],
-  ['lacks the clock', {}, { realTime: true }, 'in real time, none is held for long'],
-])('a pass says so if the default wait %s', async (_, changes, options, line) => {
-  const { exitCode, result, text } = await tested(
-    { ...SAGA, ...only('time-passes', 'repeat'), ...changes },
-    { jobs: 1, ...options },
-  );
+  ['is switched off', { ...RELAY, ...only('repeat') }, {}, 'all faults but repeat'],
+  [
+    'has another length',
+    { ...WITH_WAITS, limits: { holdMs: 1_000 } },
+    {},
+    'a message that waits for more than 1 second',
+  ],
+  ['lacks the clock', WITH_WAITS, { realTime: true }, 'in real time, none is held for long'],
+])('a pass says so if the default wait %s', async (_, file, options, line) => {
+  const { exitCode, result, text } = await tested(file, { jobs: 1, ...options });
   expect(exitCode, text).toBe(0);
   expect(result.unseen.join()).toContain(line);
 });
@@ -92,4 +96,14 @@ test('a cancel that is only a rival is named, and one that is never accepted sti
 
 test('without rivals, the next action waits for the background work', async () => {
   expect((await tested({ ...BY_TIMER, ...only('request-lost') }, { jobs: 1 })).exitCode).toBe(0);
+});
+
+test('the default wait holds each call and each reply, and is part of no pair', async () => {
+  const { text } = await tested({ ...BY_TIMER, ...only('time-passes') }, { jobs: 1 });
+  expect(text).toContain('1 fault: 4 of 4 run');
+  const pairsWith = async (faults: object) =>
+    (await searched({ ...BY_TIMER, ...faults }, { depth: 2 })).search?.levels.find((level) => level.faults === 2);
+  const pairs = await pairsWith(only('reply-lost'));
+  expect(pairs).toBeDefined();
+  expect(await pairsWith(only('reply-lost', 'time-passes'))).toEqual(pairs);
 });
