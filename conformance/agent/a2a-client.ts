@@ -70,9 +70,8 @@ const CLOSED_RETRIES = 3;
 
 /** The connection ended before any answer began. */
 const isClosed = (error: unknown): boolean =>
-  error instanceof Error &&
-  error.message === 'fetch failed' &&
-  ['UND_ERR_SOCKET', 'ECONNRESET', 'EPIPE'].includes(Object(error.cause).code);
+  Object(error).message === 'fetch failed' &&
+  ['UND_ERR_SOCKET', 'ECONNRESET', 'EPIPE'].includes(Object(error).cause?.code);
 
 const text = z.string();
 const metadata = z.record(z.string(), z.unknown()).nullish();

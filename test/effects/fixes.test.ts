@@ -24,6 +24,7 @@ const WITH_TWINS = [
   'stores/xa.full',
   'systems/confirmation.full',
   'systems/twins.full',
+  'systems/waits.full',
   'webhooks.slow',
   'workers/jobs.full',
   'workers/jobs.slow',

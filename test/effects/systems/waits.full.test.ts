@@ -1,12 +1,16 @@
 /** While one thing waits, anything else may happen: a timeout, a timer, a cancel, or the order's next action. */
 import { expect, test } from 'vitest';
-import { failedIn, only, tester } from '../tested.ts';
+import { failedIn, only, reasonIn, tester } from '../tested.ts';
 import { HEAD, repaired, shopAndWallet } from './systems.ts';
 
 const { tested } = tester();
 const searched = async (file: object, options = {}) => (await tested(file, { jobs: 1, ...options })).result;
 
-const SAGA = shopAndWallet('saga-timeout', { services: { bus: { kind: 'rabbitmq' } }, ...only('time-passes') });
+const STORE = { kind: 'redis', ignore: ['SET'] };
+const SAGA = shopAndWallet('saga-timeout', {
+  services: { bus: { kind: 'rabbitmq' }, 'shop-db': STORE, 'wallet-db': STORE },
+  ...only('time-passes'),
+});
 
 const RELAY = {
   ...HEAD,
@@ -57,7 +61,7 @@ const AS_RESOURCE = {
 };
 
 test.each([
-  ["a payment after the saga's timeout", SAGA, 'EFFECT-INVARIANT.money', /holds deliver .* 31 seconds pass. Meanwhile/],
+  ["a payment after the saga's timeout", SAGA, 'EFFECT-INVARIANT.money', /holds deliver .* 31 seconds pass/],
   ["a server's timer between two commits", RELAY, 'EFFECT-INVARIANT.sent', /waited at "insert into messages/],
   ['the same in a system with a clock', RELAY_WITH_CLOCK, 'EFFECT-INVARIANT.sent', /^the clock holds the reply to/],
   ['a cancel of a running workflow', workflow({ after: 'book' }), 'SAGA-LEAK.room', /room/],
@@ -69,6 +73,7 @@ test.each([
   const wrong = await searched(file, { failFast: true });
   expect(failedIn(wrong)).toEqual([broken]);
   expect(wrong.cases.find(({ id }) => id === broken)?.finding?.cause).toMatch(cause);
+  if (file === RELAY_WITH_CLOCK) expect(reasonIn(wrong, broken)).toBe('edge/acted-meanwhile');
   const { exitCode, text } = await tested(repaired(file), { jobs: 1 });
   expect(exitCode, text).toBe(0);
 });
@@ -106,4 +111,23 @@ test('the default wait holds each call and each reply, and is part of no pair', 
   const pairs = await pairsWith(only('reply-lost'));
   expect(pairs).toBeDefined();
   expect(await pairsWith(only('reply-lost', 'time-passes'))).toEqual(pairs);
+});
+
+test('a file of version 2 keeps its pass, and names what was left out', async () => {
+  const { exitCode, result, text } = await tested(
+    {
+      ...BY_TIMER,
+      version: 2,
+      env: undefined,
+      serve: { run: 'node late-commit.mjs shop', port: 'env:PORT' },
+      services: { wallet: { env: 'WALLET_URL', routes: { 'POST /undo/:order': {} } } },
+      effects: { debit: { at: 'wallet', do: 'POST /commit/:order' } },
+      actions: { pay: BY_TIMER.actions.pay, close: { call: 'POST /refund/{order}', after: 'pay' } },
+      books: undefined,
+      ...only('request-lost', 'rival', 'time-passes'),
+    },
+    { jobs: 1, only: 'request-lost,time-passes' },
+  );
+  expect(exitCode, text).toBe(0);
+  expect(result.unseen.join()).toMatch(/that needs "clock" in the file.*only version 3 of the file tries that/);
 });
