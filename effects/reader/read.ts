@@ -44,7 +44,8 @@ export function readSpec(value: unknown, lineOf?: LineOf, { isOfHooks = false } 
   const read = schema.safeParse(value);
   if (!read.success) {
     const issues = read.error.issues.flatMap(specific);
-    return { ok: false, problems: issues.flatMap((issue) => problemsWithNearest(issue, value, schema)) };
+    const found = issues.flatMap((issue) => problemsWithNearest(issue, value, schema));
+    return { ok: false, problems: found.map((problem) => withWayToVersion3(problem, value)) };
   }
   const spec = { ...specOf(read.data), lineOf };
   const problems: InputProblem[] = [];
@@ -80,28 +81,24 @@ function fieldsOfOtherVersion(file: unknown): readonly InputProblem[] {
         reason: `Version 3 has no "${field}".`,
         remedy: `Write ${instead}.`,
       }));
-  const membersOf = (fields: unknown) => (isObject(fields) ? Object.values(fields) : []);
-  const hasAny = (part: unknown, fields: readonly string[]) => isObject(part) && fields.some((field) => field in part);
-  if (membersOf(file.services).some((each) => hasAny(each, ['kind', 'replicas']))) {
-    const reason = 'Only version 3 has services with "kind" or "replicas".';
-    return [{ pointer: '/version', reason, remedy: 'Write "version": 3.' }];
-  }
-  const goesElsewhere = (request: unknown) =>
-    hasAny(request, ['at', 'sum']) || CALL_OF_URL.test(String(isObject(request) ? request.call : request));
-  const requests = ['given', 'actions', 'books', 'always'].flatMap((field) =>
-    Object.entries(Object(file[field])).map(([name, request]) => ({ pointer: pointerOf([field, name]), request })),
-  );
-  return requests
-    .filter(({ request }) => goesElsewhere(request))
-    .map(({ pointer }) => ({
-      pointer,
-      reason: 'This version has one server, and a request is a method and a path there, as in "GET /orders".',
-      remedy:
-        'For a second service or a "sum", write "version": 3, and name the service by "at": see docs/guides/services.md.',
-    }));
+  const services = isObject(file.services) ? Object.values(file.services) : [];
+  const isSystem = services.some((each) => isObject(each) && ('kind' in each || 'replicas' in each));
+  const reason = 'Only version 3 has services with "kind" or "replicas".';
+  return isSystem ? [{ pointer: '/version', reason, remedy: 'Write "version": 3.' }] : [];
 }
 
 const CALL_OF_URL = /^(?:[A-Z]+ )?(?:https?:\/\/|\{[\w-]+\.url\})/;
+const FIELD_OF_SYSTEM = /^\/(?:given|actions|books|always)\/[^/]+\/(?:at|sum)$/;
+
+/** What an older version refuses may have been meant for a second service. */
+function withWayToVersion3(problem: InputProblem, file: unknown): InputProblem {
+  const { pointer, reason, remedy } = problem;
+  const isUrlAsRoute = reason.includes('no route') && CALL_OF_URL.test(String(pointedAt(file, pointer)));
+  if (pointedAt(file, '/version') === 3 || !(isUrlAsRoute || FIELD_OF_SYSTEM.test(pointer))) return problem;
+  const way =
+    'For a second service or a "sum", write "version": 3, and name the service by "at": see docs/guides/services.md.';
+  return { ...problem, remedy: `${remedy} ${way}` };
+}
 
 /** Of a union, the issues of the alternative that has the right type; of a bad member name, what is wrong with it. */
 function specific(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {

@@ -29,3 +29,6 @@ export const CHANGES: readonly Change[] = [
   { file: 'ask-the-peers', falls: [], only: true },
   { file: 'ask-the-peers-releases', falls: ['T1', 'together'] },
 ];
+
+/** Examples whose log is made of roles. author.full.test.ts has their verdicts. */
+export const OWN_LOGS = [{ file: 'log-that-forgets' }, { file: 'log-with-epochs' }];

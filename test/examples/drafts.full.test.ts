@@ -14,7 +14,7 @@ import type { Act } from '../../sims/composite/act.ts';
 import { CALM, type CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import { DRAFT_READER } from '../command.ts';
-import { CHANGES } from '../drafts/changes.ts';
+import { CHANGES, OWN_LOGS } from '../drafts/changes.ts';
 import { sampleOf } from '../search.ts';
 import { actOf } from '../sims/model-checker/acts.ts';
 
@@ -94,7 +94,7 @@ describe('a protocol design breaks the claims that it cannot keep, and no other'
 
   test('each file of the folder is one of them', () => {
     const names = readdirSync(FOLDER).filter((name) => name.endsWith('.ts'));
-    expect(names.toSorted()).toEqual([...DESIGNS, ...CHANGES].map(({ file }) => `${file}.ts`).toSorted());
+    expect(names.toSorted()).toEqual([...DESIGNS, ...CHANGES, ...OWN_LOGS].map(({ file }) => `${file}.ts`).toSorted());
   });
 
   test('the page for authors has every claim with its sentence, and shows the first design as it is', () => {

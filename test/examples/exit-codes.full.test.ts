@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { COMMAND } from '../command.ts';
-import { CHANGES } from '../drafts/changes.ts';
+import { CHANGES, OWN_LOGS } from '../drafts/changes.ts';
 import { sampleOf, sizeOf } from '../search.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../examples', import.meta.url));
@@ -87,7 +87,7 @@ test('every example has a row', () => {
     (file) => isExample.test(file) && !file.includes('node_modules'),
   );
   /** test/drafts/changes.full.test.ts simulates the changes. */
-  const drafts = [...DRAFTS.map(({ name }) => name), ...CHANGES.map(({ file }) => file)];
+  const drafts = [...DRAFTS.map(({ name }) => name), ...[...CHANGES, ...OWN_LOGS].map(({ file }) => file)];
   const rows = [...DOCUMENTS.map(({ file }) => file), ...drafts.map((name) => `drafts/${name}.ts`)];
   expect(files.toSorted()).toEqual(rows.toSorted());
 });

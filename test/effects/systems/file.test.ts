@@ -106,7 +106,7 @@ test.each(['GET http://localhost:4000/debits', { call: 'GET {wallet.url}/debits'
   'the book %j of an older file is pointed to version 3',
   (debit) => {
     expect(readSpec({ ...HEAD, version: 2, serve: { run: 'x {port}' }, books: { debit } })).toMatchObject({
-      problems: [{ pointer: '/books/debit', remedy: expect.stringContaining('"version": 3') }],
+      problems: [{ pointer: expect.stringMatching('^/books/debit'), remedy: expect.stringContaining('"version": 3') }],
     });
   },
 );
