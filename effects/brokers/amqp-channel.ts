@@ -9,6 +9,8 @@ const shown = (name: string): string => (GENERATED.test(name) ? GENERATED_NAME :
 
 /** AMQP cannot list what a broker has. But every declaration passes the harness, which notes it here. */
 export interface Declared {
+  /** Some queue or message has been given a lifetime, or is of a kind that has timers of its own. */
+  hasTimers?: boolean;
   readonly queues: Set<string>;
   readonly exchanges: Set<string>;
 }

@@ -121,6 +121,15 @@ function sizeOfFrame(bytes: Buffer): number | undefined {
   return isFrame ? HEAD_SIZE + bytes.readUInt32BE(3) + 1 : 0;
 }
 
+/** Among the flags that follow the size of the body in a content header. */
+const HAS_EXPIRATION = 0x100;
+
+export function startsTimer({ method, bytes }: Command): boolean {
+  if (method === 'queue.declare') return /x-(message-ttl|expires)|quorum|stream/.test(bytes.toString('latin1'));
+  if (method !== 'basic.publish') return false;
+  return (new Fields(bytes, (sizeOfFrame(bytes) ?? 0) + BODY_SIZE_AT + 8).short() & HAS_EXPIRATION) !== 0;
+}
+
 function methodOf(frame: Buffer): Method | undefined {
   if (frame[0] !== METHOD_FRAME) return undefined;
   const numbers = new Fields(frame, HEAD_SIZE);

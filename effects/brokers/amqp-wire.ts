@@ -15,6 +15,7 @@ import {
   methodFrame,
   onCommands,
   shortString,
+  startsTimer,
 } from './amqp-frames.ts';
 import { type Ends, type Label, Passage } from './passage.ts';
 
@@ -25,12 +26,16 @@ export interface Login {
 
 const REPLY_SUCCESS = 200;
 
+/** For so long after a command, and for so many jumps, RabbitMQ may need its timers for it, as to write a message before it confirms it. */
+const [QUIET_MS, QUIET_JUMPS] = [1_000, 4];
+
 export class AmqpWire extends Passage<Command> {
   /** No other connection can look into these. */
   readonly exclusiveQueues = new Set<string>();
   private readonly login: Login;
   private readonly declared: Declared;
   private readonly channels = new Map<number, AmqpChannel>();
+  private quietMs = 0;
   private isOpen = false;
   /** As the client has asked for. Zero means none. */
   private heartbeatSeconds = 0;
@@ -52,7 +57,12 @@ export class AmqpWire extends Passage<Command> {
     return channels.every(({ isSettled }) => isSettled) && [...this.exclusiveQueues].every(isConsumed);
   }
 
-  override noticeJump(): void {
+  get isQuiet(): boolean {
+    return this.quietMs > QUIET_MS && !this.isLeaving;
+  }
+
+  noticeJump(ms: number): void {
+    this.quietMs += Math.min(ms, QUIET_MS / QUIET_JUMPS);
     this.sendHeartbeat();
   }
 
@@ -62,6 +72,8 @@ export class AmqpWire extends Passage<Command> {
 
   protected forward(command: Command): Buffer {
     const { channel, method } = command;
+    if (!command.bytes.equals(HEARTBEAT)) this.quietMs = 0;
+    this.declared.hasTimers ||= startsTimer(command);
     if (channel === 0) return this.rewritten(command);
     if (method === 'channel.open') this.channels.set(channel, new AmqpChannel(this.declared, this.exclusiveQueues));
     this.channels.get(channel)?.noteSent(command);

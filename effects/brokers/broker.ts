@@ -36,7 +36,9 @@ export interface Broker {
   /** Between two deployments, when no service runs: makes it as empty as a new server, without a restart. */
   clear(): Promise<void>;
   /** Must be called after each jump of the virtual clock, before the program is woken. */
-  noticeJump(): void;
+  noticeJump(ms: number): void;
+  /** `clock/followers.ts` explains these. */
+  readonly timers: 'published' | 'idle' | 'hidden';
   /** The server's processes, without idle helpers. They change at a restart. */
   readonly pids: readonly number[];
   /** Leaves no process and no file. */

@@ -4,7 +4,8 @@ import { CouldNotRun } from '../../io/could-not-run.ts';
 import { lineOf, onOperations, publicationOf } from './nats-frames.ts';
 
 export interface Stream {
-  readonly config: { readonly name: string };
+  /** The window is in nanoseconds. */
+  readonly config: { readonly name: string; readonly duplicate_window?: number };
   readonly state: { readonly messages: number };
 }
 
@@ -44,6 +45,10 @@ export class NatsAdmin {
 
   get isClosed(): boolean {
     return this.socket.destroyed;
+  }
+
+  ping(): void {
+    this.socket.write(lineOf('PING'));
   }
 
   streams(): Promise<readonly Stream[]> {

@@ -28,8 +28,8 @@ function verbOfAck(payload: string): string {
 }
 
 export class NatsTraffic {
-  /** A stream remembers the ids of messages for minutes, in order to drop duplicates. */
-  hasMessageIds = false;
+  /** A stream remembers the ids of messages for minutes, in order to drop duplicates. The clock has jumped so far since the last one. */
+  sinceMessageIdMs = Infinity;
   private readonly publishedSubjects = new Set<string>();
   private readonly replySubjects = new Set<string>();
   /** The subjects of the messages from streams, by the subjects of their acknowledgements. */
@@ -61,7 +61,7 @@ export class NatsTraffic {
     if (name !== 'PUB' || OF_SERVER.test(subject)) return;
     this.publishedSubjects.add(subject);
     if (replyTo !== undefined) this.replySubjects.add(replyTo);
-    this.hasMessageIds ||= /^Nats-Msg-Id:/im.test(headers);
+    if (/^Nats-Msg-Id:/im.test(headers)) this.sinceMessageIdMs = 0;
   }
 
   /** Takes an operation of the server as it arrives, and returns its label if it is a delivery. */
@@ -78,7 +78,7 @@ export class NatsTraffic {
 
   /** For a moment at which no message is under way. */
   forget(): void {
-    this.hasMessageIds = false;
+    this.sinceMessageIdMs = Infinity;
     this.publishedSubjects.clear();
     this.replySubjects.clear();
     this.deliveredSubjects.clear();

@@ -1,5 +1,7 @@
-/** NATS with JetStream. It is written in Go, which the virtual clock does not reach, so its timers run in real time. */
+/** NATS with JetStream. It is written in Go, and gets the virtual clock by `clock/library/go.c`. */
 import { delimiter } from 'node:path';
+import { attempt } from '../../io/launch/tree.ts';
+import { whyDeaf } from '../clock/executables.ts';
 import { installedPath } from '../database/premises.ts';
 import { NatsAdmin } from './nats-admin.ts';
 import { NatsTraffic } from './nats-traffic.ts';
@@ -20,16 +22,36 @@ ping_interval: "24h"
 write_deadline: "24h"
 `;
 
+const serverPath = (): string =>
+  installedPath('nats-server', [...(process.env.PATH ?? '').split(delimiter), PACKAGE_FOLDER]);
+
+export const whyNatsIsDeaf = (): string | undefined => attempt(() => whyDeaf(serverPath(), { allowsGo: true }));
+
 export class Nats extends BrokerServer<NatsWire> {
+  readonly timers = 'hidden';
   private readonly traffic = new NatsTraffic();
   private admin: NatsAdmin | undefined;
+
+  /** Go looks at its timers whenever it has work. */
+  noticeJump(ms: number): void {
+    this.traffic.sinceMessageIdMs += ms;
+    this.admin?.ping();
+  }
 
   protected async launch(port: number): Promise<void> {
     const { site } = this;
     this.admin = undefined;
-    const path = installedPath('nats-server', [...(process.env.PATH ?? '').split(delimiter), PACKAGE_FOLDER]);
-    const server = site.start(path, ['--config', site.write('nats.conf', configuration(port, site.password))]);
+    const variables = this.setting.clock && { ...this.setting.clock, FINALITY_GO: '1', GOMAXPROCS: '1' };
+    const server = site.start(
+      serverPath(),
+      ['--config', site.write('nats.conf', configuration(port, site.password))],
+      variables,
+    );
     await awaitStart('NATS', server, async () => server.output.stderr.includes('Server is ready'));
+    this.admin = new NatsAdmin(
+      (await this.setting.network.connect(port)).on('error', () => {}),
+      site.password,
+    );
   }
 
   protected newWire(ends: Ends): NatsWire {
@@ -45,7 +67,8 @@ export class Nats extends BrokerServer<NatsWire> {
     const admin = await this.connectedAdmin();
     const streams = await admin.streams();
     /** A purge leaves the ids, so the next schedule's messages could be dropped as duplicates. */
-    if (this.traffic.hasMessageIds && streams.length > 0) return false;
+    if (streams.some(({ config }) => this.traffic.sinceMessageIdMs <= (config.duplicate_window ?? 0) / 1e6))
+      return false;
     for (const stream of streams) {
       const consumers = await admin.consumersOf(stream);
       if (consumers.some((consumer) => consumer.num_ack_pending > 0)) return false;

@@ -77,8 +77,6 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
     this.cut();
   }
 
-  noticeJump(): void {}
-
   /** Undefined for a unit of the program that is no message. It is asked when the unit's turn has come. */
   protected abstract labelOf(unit: Unit): Label | undefined;
 

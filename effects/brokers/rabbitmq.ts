@@ -21,6 +21,14 @@ export class RabbitMq extends BrokerServer<AmqpWire> {
   private readonly declared: Declared = { queues: new Set(), exchanges: new Set() };
   private admin: RabbitMqAdmin | undefined;
 
+  get timers(): 'idle' | 'published' {
+    return this.declared.hasTimers !== true && [...this.wires].every(({ isQuiet }) => isQuiet) ? 'idle' : 'published';
+  }
+
+  noticeJump(ms: number): void {
+    for (const wire of this.wires) wire.noticeJump(ms);
+  }
+
   protected launch(port: number): Promise<void> {
     this.admin = undefined;
     return launchRabbitMq(this.site, port, this.login, this.setting);

@@ -12,6 +12,7 @@ const MAX_STARTS = 3;
 type AnyPassage = Pick<Passage<never>, keyof Passage<never>>;
 
 export abstract class BrokerServer<Wire extends AnyPassage> implements Broker {
+  abstract readonly timers: Broker['timers'];
   protected readonly setting: BrokerSetting;
   protected readonly site: Site;
   protected readonly wires = new Set<Wire>();
@@ -78,9 +79,7 @@ export abstract class BrokerServer<Wire extends AnyPassage> implements Broker {
     await this.removeEverything();
   }
 
-  noticeJump(): void {
-    for (const wire of this.wires) wire.noticeJump();
-  }
+  abstract noticeJump(ms: number): void;
 
   async close(): Promise<void> {
     this.severAll();

@@ -9,7 +9,7 @@ const HEAD_BYTES = 4_096;
 export const isLoader = (path: string): boolean => /\/(esbuild|ldconfig(\.real)?|site-\w+\/tools-[\w-]+)$/.test(path);
 
 /** Undefined if nothing in the file keeps it from following the clock. */
-export function whyDeaf(path: string, isInterpreter = false): string | undefined {
+export function whyDeaf(path: string, { isInterpreter = false, allowsGo = false } = {}): string | undefined {
   const file = attempt(() => openSync(path, 'r'));
   if (file === undefined) return undefined;
   const at = (position: bigint) => {
@@ -20,11 +20,11 @@ export function whyDeaf(path: string, isInterpreter = false): string | undefined
   const why = attempt(() => {
     const head = at(0n);
     const interpreter = /^#! *(\S+)/.exec(head.toString('latin1'))?.[1];
-    if (interpreter !== undefined && !isInterpreter) return whyDeaf(interpreter, true);
+    if (interpreter !== undefined && !isInterpreter) return whyDeaf(interpreter, { isInterpreter: true });
     if (head.toString('latin1', 1, 4) !== 'ELF') return undefined;
     if (head[4] !== 2) return 'it is a 32-bit program';
     const namesHeader = at(head.readBigUInt64LE(40) + BigInt(head.readUInt16LE(58) * head.readUInt16LE(62)));
-    if (at(namesHeader.readBigUInt64LE(24)).includes('.go.buildinfo\0')) return 'it is written in Go';
+    if (!allowsGo && at(namesHeader.readBigUInt64LE(24)).includes('.go.buildinfo\0')) return 'it is written in Go';
     const segments = at(head.readBigUInt64LE(32));
     const types = Array.from({ length: head.readUInt16LE(56) }, (_, n) =>
       segments.readUInt32LE(n * head.readUInt16LE(54)),

@@ -6,6 +6,7 @@ import type { SharedClock, Sleep } from './shared-clock.ts';
 import type { Timer } from './sleep-loops.ts';
 import { Strays } from './strays.ts';
 import { isAwake, Thread, threadIdsOf } from './threads.ts';
+import { isParkedIn } from './unseen-waits.ts';
 
 /** Processes that keep waking each other for so many looks are as much at rest as they get. */
 const MAX_LOOKS = 400;
@@ -25,11 +26,15 @@ const SPIN_MS = 0.5;
 const LONGEST_PAUSE_MS = 10;
 /** The servers that the harness starts. Their timers end the waits of their clients, as that of a blocking pop does. */
 const STORE = /^(postgres|mariadbd|mysqld|redis-server)\n/;
-/** RabbitMQ is a store too. It is known by its arguments, since the program may run on Erlang's machine as well. */
-const RABBITMQ = /^[^\0]*beam\.smp\0.*\0-s\0rabbit\0boot\0/s;
-const ERLANG_HELPER = /^(erl_child_setup|inet_gethost)\n/;
 /** No client waits for the timers of these processes, and waking them at every step would take much of a search. */
 const HOUSEKEEPING = /^postgres: (checkpointer|background writer|walwriter|(autovacuum|logical replication) launcher)/;
+
+/** Its processes, and all that descend from them, are stores. */
+interface Broker {
+  readonly pids: readonly number[];
+  /** Nobody waits for `idle` timers, so they are not woken. `hidden` ones have no published deadlines, and may be due in any second. */
+  readonly timers: 'published' | 'idle' | 'hidden';
+}
 
 interface Watched {
   readonly thread: Thread;
@@ -40,7 +45,10 @@ interface Watched {
   sleep: Sleep | undefined;
   /** The latest sleep that was seen, with what was left of it then. */
   measured?: { readonly deadline: number; readonly lengthMs: number };
+  isSleepKnown?: boolean;
   isWaitExamined: boolean;
+  /** It needs a look only if another thread of its process has run. The main thread, which gets the signals, always does. */
+  isParked?: boolean;
 }
 
 interface Follower {
@@ -48,6 +56,9 @@ interface Follower {
   /** Undefined until it is known that the process has loaded its program. */
   isStore?: boolean;
   readonly parent: number;
+  readonly broker: Broker | undefined;
+  /** It has run before the last look at it, or was woken since. */
+  isActive?: boolean;
   /** It is not watched any more. */
   isHousekeeping?: boolean;
 }
@@ -57,10 +68,17 @@ type Sleeper = Sleep & { readonly thread: Thread; readonly isOfStore: boolean; r
 /** Field 4 of its `stat`, which is the second after its name. */
 const parentOf = (pid: number): number => Number(procFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[1]);
 
+/** Most threads have slept on since the last look. */
+function isUnchanged({ thread, sleep, activity, isSleepKnown }: Watched, dueAt: () => number): boolean {
+  const isDue = sleep !== undefined && sleep.deadline <= dueAt();
+  return isSleepKnown === true && !isDue && thread.state === 'S' && `${thread.usage} ` === activity;
+}
+
 export class Followers {
   readonly clock: SharedClock;
   /** The first deadline of a sleeper at the last rest. */
   nextDeadline = Infinity;
+  readonly brokers: Broker[] = [];
   private readonly strays: Strays;
   private readonly processes = new Map<number, Follower>();
   private readonly overdue = new Set<number>();
@@ -82,8 +100,10 @@ export class Followers {
   }
 
   add(pid: number | undefined): void {
-    if (pid !== undefined && !this.processes.has(pid))
-      this.processes.set(pid, { threads: new Map(), parent: parentOf(pid) });
+    if (pid === undefined || this.processes.has(pid)) return;
+    const parent = parentOf(pid);
+    const broker = this.brokers.find(({ pids }) => pids.includes(pid)) ?? this.processes.get(parent)?.broker;
+    this.processes.set(pid, { threads: new Map(), parent, broker, ...(broker && { isStore: true }) });
   }
 
   /**
@@ -98,7 +118,8 @@ export class Followers {
       await this.waking;
     }
     if (!(await this.settle(() => this.clock.now, isOver))) return false;
-    this.nextDeadline = Math.min(...this.sleepers.map(({ deadline }) => deadline));
+    const hiddenDeadline = this.brokers.some(({ timers }) => timers === 'hidden') ? this.clock.now + SECOND : Infinity;
+    this.nextDeadline = Math.min(hiddenDeadline, ...this.sleepers.map(({ deadline }) => deadline));
     this.lookForStrays();
     return true;
   }
@@ -113,19 +134,18 @@ export class Followers {
   /** The sleeps of the program at the last rest, without those of its stores. */
   get timers(): readonly Timer[] {
     const { now } = this.clock;
-    const threads = [...this.processes.values()].flatMap((each) => (each.isStore ? [] : [...each.threads.values()]));
-    return threads.flatMap(({ thread, sleep, measured }) =>
-      sleep && measured ? { tid: thread.tid, dueInMs: sleep.deadline - now, lengthMs: measured.lengthMs } : [],
-    );
+    return this.sleepers
+      .filter(({ isOfStore }) => !isOfStore)
+      .map(({ thread, deadline, lengthMs }) => ({ tid: thread.tid, dueInMs: deadline - now, lengthMs }));
   }
 
   /** As they were at the last look. */
   private get sleepers(): readonly Sleeper[] {
-    return [...this.processes.values()].flatMap(({ threads, isStore = false }) =>
-      [...threads.values()].flatMap(({ thread, sleep, measured }) =>
-        sleep ? { ...sleep, thread, isOfStore: isStore, lengthMs: measured?.lengthMs ?? Infinity } : [],
-      ),
-    );
+    const sleepers: Sleeper[] = [];
+    for (const { threads, isStore = false, broker } of this.processes.values())
+      for (const { thread, sleep, measured } of broker?.timers === 'idle' ? [] : threads.values())
+        if (sleep) sleepers.push({ thread, isOfStore: isStore, lengthMs: measured?.lengthMs ?? Infinity, ...sleep });
+    return sleepers;
   }
 
   /**
@@ -150,6 +170,7 @@ export class Followers {
     for (const [index, group] of groups.entries()) {
       const stillAsleep = this.stillAsleepOf(group);
       if (stillAsleep.length === 0) continue;
+      for (const { pid } of stillAsleep) Object.assign(this.processes.get(pid) ?? {}, { isActive: true });
       await clock.waker.wake(stillAsleep);
       if (index < groups.length - 1) await this.settle(() => -Infinity, isOver);
     }
@@ -173,11 +194,17 @@ export class Followers {
     return sleepers.map(({ thread }) => thread).filter(isAsleep);
   }
 
-  /** Looks until nothing has happened between two looks. A sleeper whose deadline is not after `dueAt` must first wake. */
+  /**
+   * Looks until nothing has happened between two looks. A sleeper whose deadline is not after `dueAt` must first wake. A look at all
+   * processes is dear, so each comes after one at those that are active.
+   */
   private async settle(dueAt: () => number, isOver: () => boolean): Promise<boolean> {
     for (let looks = 0; looks < MAX_LOOKS; looks++) {
+      const active = [...this.processes].filter(([, { isActive }]) => isActive);
+      if ((await this.look(active, dueAt, isOver)) === undefined) return false;
       for (let turn = 0; turn < PASSING_TURNS; turn++) await breathe();
-      const hasAnyRun = isOver() ? undefined : await this.look(dueAt, isOver);
+      this.addNewProcesses();
+      const hasAnyRun = isOver() ? undefined : await this.look(this.processes, dueAt, isOver);
       if (hasAnyRun === undefined) return false;
       if (!hasAnyRun) break;
     }
@@ -185,19 +212,27 @@ export class Followers {
   }
 
   /** Waits for each thread to sleep, and returns whether one has run since the last look. Undefined if `isOver` came first. */
-  private async look(dueAt: () => number, isOver: () => boolean): Promise<boolean | undefined> {
+  private async look(
+    processes: Iterable<[number, Follower]>,
+    dueAt: () => number,
+    isOver: () => boolean,
+  ): Promise<boolean | undefined> {
     let hasAnyRun = false;
-    this.addNewProcesses();
-    for (const [pid, { threads, isHousekeeping }] of this.processes) {
+    for (const [pid, follower] of processes) {
+      const { threads, isHousekeeping } = follower;
       if (isHousekeeping) continue;
+      const ownDueAt = follower.broker?.timers === 'idle' ? () => -Infinity : dueAt;
       /** Only a process that has run can have new threads. */
       let hasRun = threads.size === 0 && this.listThreads(pid, threads);
       for (const watched of threads.values()) {
-        if (!(await this.awaitAsleep(watched, dueAt, isOver))) return undefined;
+        if ((watched.isParked && !follower.isActive) || isUnchanged(watched, ownDueAt)) continue;
+        if (!(await this.awaitAsleep(watched, ownDueAt, isOver))) return undefined;
         if (!this.noteActivity(watched)) continue;
         hasRun = true;
+        follower.isActive = true;
         for (const child of watched.thread.children) this.add(child);
       }
+      follower.isActive = hasRun;
       if (hasRun) this.listThreads(pid, threads);
       if (threads.size === 0) this.processes.delete(pid);
       hasAnyRun ||= hasRun;
@@ -247,9 +282,15 @@ export class Followers {
   private noteActivity(watched: Watched): boolean {
     const activity = watched.sleep?.wakesItself ? String(watched.sleep.deadline) : `${watched.thread.usage} `;
     if (activity === watched.activity) return false;
+    const { thread } = watched;
+    const systemCall = watched.sleep?.wakesItself ? '' : thread.systemCall;
     /** One that is still on the run queue will run again, so the next look must not find it unchanged. */
-    const seen = watched.sleep?.wakesItself || watched.thread.isOffRunQueue ? activity : '';
-    Object.assign(watched, { activity: seen, activeAtOffset: this.clock.offset, isWaitExamined: false });
+    watched.activity = systemCall.startsWith('running') ? '' : activity;
+    /** It may have begun another sleep since that was read, and a look at an unchanged thread does not read it again. */
+    watched.isSleepKnown = this.clock.sleepOf(thread.tid)?.deadline === watched.sleep?.deadline;
+    watched.isParked = thread.tid !== thread.pid && watched.sleep === undefined && isParkedIn(systemCall);
+    watched.activeAtOffset = this.clock.offset;
+    watched.isWaitExamined = false;
     return true;
   }
 
@@ -257,7 +298,7 @@ export class Followers {
     for (const [pid, follower] of this.processes) {
       const main = follower.threads.get(pid)?.thread;
       if (follower.isStore === undefined && main !== undefined && this.strays.examineProcess(main)) {
-        follower.isStore = isStoreProcess(pid);
+        follower.isStore = STORE.test(procFile(`${pid}/comm`));
         follower.isHousekeeping = follower.isStore && HOUSEKEEPING.test(procFile(`${pid}/cmdline`));
         if (follower.isHousekeeping) {
           main.close();
@@ -274,16 +315,8 @@ export class Followers {
   }
 
   private addNewProcesses(): void {
-    for (const pid of this.strays.readReports()) this.add(pid);
+    for (const pid of [...this.brokers.flatMap(({ pids }) => pids), ...this.strays.readReports()]) this.add(pid);
   }
-}
-
-/** RabbitMQ's helpers descend from it. */
-function isStoreProcess(pid: number): boolean {
-  const name = procFile(`${pid}/comm`);
-  if (STORE.test(name) || RABBITMQ.test(procFile(`${pid}/cmdline`))) return true;
-  const parent = /^PPid:\s+(\d+)/m.exec(ERLANG_HELPER.test(name) ? procFile(`${pid}/status`) : '')?.[1];
-  return parent !== undefined && isStoreProcess(Number(parent));
 }
 
 /** The sleepers in groups that are due at one moment, the earliest first. */

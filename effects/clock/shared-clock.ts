@@ -37,7 +37,7 @@ export class SharedClock {
   /** Rises with every jump, also with one back. */
   changes = 0;
   /** Each is called after a jump, before any process is woken. */
-  readonly jumpListeners: (() => void)[] = [];
+  readonly jumpListeners: ((ms: number) => void)[] = [];
   private readonly file: number;
   private readonly starts: number;
   private readonly buffer = Buffer.alloc(2 ** 16);
@@ -71,7 +71,7 @@ export class SharedClock {
     this.jumps = Math.min(this.jumps + 1, MAX_JUMPS - 1);
     this.write(JUMPS + 2 * (this.jumps - 1), this.stampOfFiles(), nanoseconds(this.offset));
     this.publish();
-    for (const listener of this.jumpListeners) listener();
+    for (const listener of this.jumpListeners) listener(ms);
   }
 
   /** Only between two programs, so that each finds the rows of the database's setup equally young. */

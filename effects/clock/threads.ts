@@ -1,11 +1,11 @@
 /** What /proc shows of one thread. A search reads that many thousand times, so the files stay open. */
-import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
 import { attempt, procFile } from '../../io/launch/tree.ts';
 
 const buffer = Buffer.alloc(1_024);
 
 export const threadIdsOf = (pid: number): readonly number[] =>
-  existsSync(`/proc/${pid}`) ? (attempt(() => readdirSync(`/proc/${pid}/task`)) ?? []).map(Number) : [];
+  (attempt(() => readdirSync(`/proc/${pid}/task`)) ?? []).map(Number);
 
 /** The state follows the name of the program, which is in brackets and may have any character. */
 const stateIn = (stat: string): string => (stat === '' ? 'Z' : stat.charAt(stat.lastIndexOf(')') + 2));
@@ -42,8 +42,8 @@ export class Thread {
    * A thread that was preempted on its way to sleep shows the state S, although it will run again. The kernel lets `syscall` be read
    * only once the thread has left the run queue, and says "running" if it has woken meanwhile.
    */
-  get isOffRunQueue(): boolean {
-    return !this.read('syscall').startsWith('running');
+  get systemCall(): string {
+    return this.read('syscall');
   }
 
   get children(): readonly number[] {

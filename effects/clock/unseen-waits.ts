@@ -41,15 +41,25 @@ const SYSTEM_CALLS: readonly (readonly [string, number, number | undefined, Time
   ['connect', 42, 203, 'write'],
 ];
 
+function systemCallOf(number: string): (typeof SYSTEM_CALLS)[number] | undefined {
+  return SYSTEM_CALLS.find(([, onX64, onArm64]) => number === String(process.arch === 'arm64' ? onArm64 : onX64));
+}
+
+const FUTEX_PRIVATE_FLAG = 0x80;
+
+/** A thread is *parked* if only another one of its process can wake it, as in an idle pool. `systemCall` is as /proc shows it. */
+export function isParkedIn(systemCall: string): boolean {
+  const [number = '', , operation, , timeout] = systemCall.split(' ');
+  return timeout === '0x0' && (Number(operation) & FUTEX_PRIVATE_FLAG) !== 0 && systemCallOf(number)?.[0] === 'futex';
+}
+
 /**
  * The name of the timed system call in which the thread sleeps; undefined if it is in none. `socketTimeouts` has an entry such as
  * `read socket:[123]` for each timeout of a socket.
  */
 export function timedCallOf({ pid, tid }: ThreadId, socketTimeouts: ReadonlySet<string>): string | undefined {
   const [number = '', ...words] = procFile(`${pid}/task/${tid}/syscall`).trim().split(' ');
-  const isCurrent = ([, onX64, onArm64]: (typeof SYSTEM_CALLS)[number]) =>
-    number === String(process.arch === 'arm64' ? onArm64 : onX64);
-  const [name, , , timeout] = SYSTEM_CALLS.find(isCurrent) ?? [];
+  const [name, , , timeout] = systemCallOf(number) ?? [];
   if (timeout === undefined || timeout === 'always') return name;
   const argument = (index: number) => BigInt(words[index] ?? 0);
   if (typeof timeout === 'string') {

@@ -4,6 +4,7 @@ import { preciseTime } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { withDescendants } from '../../io/launch/tree.ts';
 import type { Broker, BrokerMessage } from '../brokers/broker.ts';
+import { threadIdsOf } from '../clock/threads.ts';
 import type { InstalledServer } from '../database/store.ts';
 import type { InstalledService } from '../file/spec.ts';
 import { fieldsIn } from '../history/content.ts';
@@ -32,8 +33,9 @@ export class BrokerEdge implements InstalledServer {
     this.broker = broker;
   }
 
+  /** With their threads, since /proc takes the id of one for that of a process, and to kill it ends the broker. */
   get pids(): readonly number[] {
-    return this.broker.pids.flatMap(withDescendants);
+    return this.broker.pids.flatMap(withDescendants).flatMap(threadIdsOf);
   }
 
   open(host: Host): Promise<void> {

@@ -78,7 +78,8 @@ export class InstalledServers {
       const setting = { parent: this.folder, network: site.network, clock: followers?.clock.environment };
       const broker = newBroker(service.kind, setting);
       this.brokers.push(broker);
-      followers?.clock.jumpListeners.push(() => broker.noticeJump());
+      followers?.clock.jumpListeners.push((ms) => broker.noticeJump(ms));
+      followers?.brokers.push(broker);
       return { start: () => broker.start(), newStore: () => new BrokerEdge(service, broker) };
     }
     if (!isDatabase(service))

@@ -1,4 +1,5 @@
 /** When a search cannot use the clock, and runs in real time. Each reason completes the sentence "It ran in real time, since …". */
+import { whyNatsIsDeaf } from '../brokers/index.ts';
 import type { Spec } from '../file/spec.ts';
 import { hasPassed, type Run } from './run.ts';
 
@@ -8,7 +9,8 @@ export const FOR_POWER_LOSS = '--power-loss needs it';
 /** The program relies on a server that the harness does not start. */
 export function whyClockCannotWork({ installed, server, services, allow = [] }: Spec): string | undefined {
   const nats = installed.find(({ kind }) => kind === 'nats');
-  if (nats !== undefined) return `${nats.name} does not follow the clock: NATS is written in Go`;
+  const whyDeaf = nats && whyNatsIsDeaf();
+  if (whyDeaf) return `${nats.name} does not follow the clock: ${whyDeaf}. The nats-server of Debian would`;
   const external = services.find(({ upstream, run }) => upstream !== undefined && run === undefined);
   const outsider =
     (installed.find((each) => each.server)?.server && 'your own database server') ??

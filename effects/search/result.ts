@@ -26,7 +26,7 @@ import { notSeenIn } from './not-seen.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import type { Run } from './run.ts';
 import { edgesIn, whatToCheck } from './seen-edges.ts';
-import { sightingText, traceOf, unrepeatedText } from './unconfirmed.ts';
+import { isExplained, sightingText, traceOf, unrepeatedText } from './unconfirmed.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -58,8 +58,9 @@ export function resultOf(
   whyNoPower?: string,
   replayed?: EffectsResult,
 ): EffectsResult {
-  const { levels, failures, unconfirmed, unrepeated } = tree;
+  const { levels, failures, unconfirmed } = tree;
   const nodes = levels.flatMap((level) => level.nodes);
+  const unrepeated = tree.unrepeated.filter((each) => !isExplained(each, nodes));
   /** A replay of saved failures runs too little to say that a name never occurs, or that a call never gets a fault. */
   const isReplay = plan.only !== null;
   const missed = missedIn(nodes.map(({ run }) => run.names)).filter(({ isDecisive }) => isDecisive || !isReplay);
@@ -84,7 +85,7 @@ export function resultOf(
   const isConfirmed = (id: string): boolean => failures.some(({ label }) => label === id);
   const failedOnlyInCorpus = replayedCases.filter((each) => hasFailed(each) && !isConfirmed(each.id));
   const isOfCorpus = (id: string): boolean => failedOnlyInCorpus.some((each) => each.id === id);
-  const searchedCases = ruleCasesOf(tree, { plan, nodes, missed, gaps, blocker, stop });
+  const searchedCases = ruleCasesOf({ ...tree, unrepeated }, { plan, nodes, missed, gaps, blocker, stop });
   const ruleCases = [...failedOnlyInCorpus, ...searchedCases.filter(({ id }) => !isOfCorpus(id))];
   const rows = ruleCases.map(({ id, title, hint }) => ({ id, title, hint, clauses: [parseCaseId(id).rule] }));
   const hasFailure = failures.length + unconfirmed.length + failedOnlyInCorpus.length > 0;

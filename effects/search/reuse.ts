@@ -164,7 +164,8 @@ export class Reuse {
     const edgeOf = ({ id }: Point) => edgeAt(parsePoint(id).place);
     const edges = points.map(edgeOf);
     const onlyHolds = (index: number) => parsePoint(points[index]?.id ?? '').companion !== undefined;
-    const isMended = (index: number) => onlyHolds(index) || edges.lastIndexOf(edges[index]) > index;
+    const isMended = (index: number) =>
+      edges[index] === undefined || onlyHolds(index) || edges.lastIndexOf(edges[index]) > index;
     const usesAllEdges = this.controls.get(action)?.points.every((point) => edges.includes(edgeOf(point))) === true;
     return usesAllEdges && struck.every(isMended);
   }

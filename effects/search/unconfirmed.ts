@@ -1,9 +1,17 @@
 /** A failure that was seen, and was not confirmed, fails no case. But its case tells of it, and has its run. */
 import type { Sighting } from '../../harness/search/confirmations.ts';
 import { scheduleText } from '../../harness/search/faults.ts';
+import type { Node } from '../../harness/search/tree.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
 import { stepsOf, timelineOf } from '../advice/timeline.ts';
 import { findingFor, type Run } from './run.ts';
+
+/** The report says already that it follows from another failure, or that the program works only in real time. */
+export function isExplained({ label, schedule, run }: Sighting<Run>, nodes: readonly Node<Run>[]): boolean {
+  const again = nodes.find((node) => node.schedule === schedule)?.run;
+  const needsRealTime = schedule.length === 0 && again?.whyRealTime !== run.whyRealTime;
+  return needsRealTime || again?.alsoBroken.includes(label) === true;
+}
 
 export function sightingText({ label, schedule, run }: Sighting<Run>): string {
   const { harm, cause } = findingFor(label, run) ?? {};

@@ -35,7 +35,7 @@ static void tell(const char *name, char *const *env) {
 
 static void announce(void) { publish(0); tell(0, 0); }
 __attribute__((constructor)) static void begin(void) {
-  if (!getenv("FINALITY_CLOCK")) return;
+  if (!getenv("FINALITY_CLOCK") || getenv("FINALITY_GO")) return;
   snprintf(log_path, sizeof log_path, "%s.starts", getenv("FINALITY_CLOCK"));
   pthread_atfork(0, 0, announce);
   announce();

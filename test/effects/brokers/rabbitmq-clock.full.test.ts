@@ -1,6 +1,6 @@
 /** RabbitMQ on the virtual clock, with programs on three clients. */
 import { fileURLToPath } from 'node:url';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { Followers } from '../../../effects/clock/followers.ts';
 import { SharedClock } from '../../../effects/clock/shared-clock.ts';
 import { DAY, MINUTE } from '../../../effects/file/lengths.ts';
@@ -13,12 +13,13 @@ const followers = new Followers(clock);
 const fixture = brokerFixture('rabbitmq', { clock: clock.environment });
 const BODY = Buffer.from('paid');
 
+beforeAll(() => void followers.brokers.push(fixture.broker));
 afterAll(() => followers.close());
 
 async function pass(ms: number): Promise<void> {
   await followers.rest(() => false);
   clock.advance(ms);
-  fixture.broker.noticeJump();
+  fixture.broker.noticeJump(ms);
   await followers.rest(() => false);
 }
 
@@ -32,6 +33,20 @@ function started(command: string): Process {
   onTestFinished(() => program.kill());
   return program;
 }
+
+test('its timers are left alone until a message has a lifetime', async () => {
+  const channel = await ordersChannel(fixture);
+  await channel.assertQueue('delayed', { deadLetterExchange: '', deadLetterRoutingKey: 'orders' });
+  const passMinutes = async (count: number) => {
+    for (let minute = 0; minute < count; minute++) await pass(MINUTE);
+  };
+  await passMinutes(6);
+  expect(fixture.broker.timers).toBe('idle');
+  channel.sendToQueue('delayed', BODY, { expiration: 10 * MINUTE });
+  await channel.checkQueue('delayed');
+  await passMinutes(11);
+  expect([fixture.broker.timers, await purgedCount(fixture)]).toEqual(['published', 1]);
+});
 
 test('a message expires after a jump, and the broker is a store that follows the clock', async () => {
   const channel = await ordersChannel(fixture);

@@ -94,7 +94,8 @@ test('a failure is reported after an interruption, even if the run under way doe
     });
     onTestFinished(() => stuck.mockRestore());
   };
-  const { result, text } = await tested(script('', { run: `${KEYLESS} || exit 75` }), {
+  const { result, text } = await tested(script('', { run: `${KEYLESS} || exit 75`, without: [] }), {
+    only: 'reply-lost,reply-cut',
     jobs: 1,
     signal: interruption.signal,
     onProgress,

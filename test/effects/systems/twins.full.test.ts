@@ -5,8 +5,7 @@ import { moneyBy, repaired, shopAndWallet } from './systems.ts';
 
 const { tested } = tester();
 
-/** NATS runs in real time, and delivers again after a second. */
-const ON_NATS = { services: { bus: { kind: 'nats', has: ['restart'] } }, limits: { repairMs: 3_000 } };
+const ON_NATS = { services: { bus: { kind: 'nats', has: ['restart'] } } };
 
 const SYSTEMS = [
   ['a retry under a new key', shopAndWallet('new-key'), 'reply-lost', 'edge/carried-out-twice', 'shop>wallet'],
