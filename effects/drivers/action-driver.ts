@@ -29,7 +29,6 @@ import { faultsAt, injectClientFault, type ServiceFault, type Step } from './cli
 import { type Attempt, ClientPool } from './client-pool.ts';
 import { mayRepeat } from './concurrent-requests.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
-import type { Scope } from './fault-points.ts';
 import { Meeting } from './meeting.ts';
 import { isPossible, POSSIBLE_LOGIN } from './queries.ts';
 import { RecordReader } from './record-reader.ts';
@@ -84,9 +83,11 @@ export class ActionDriver implements Driver {
   async run(): Promise<Recording> {
     const { context, clients, tested, meeting } = this;
     await context.supervisor.ensureRunning();
-    const scope = await this.prepareAndSend();
-    if (!context.isOvertaking) context.races.resumeWorker();
+    const scope = (await meeting.prepare()) ? { name: tested.effect.name } : null;
+    /** The scope has no gap, since a delivery that was held for the response goes on just then. */
     await context.faults.within(scope, async () => {
+      if (scope !== null) await this.sendTestedAction();
+      if (!context.isOvertaking) context.races.resumeWorker();
       if (context.isSequelEarly) await this.sendEarlySequel();
       await clients.letBuyersReturn();
       await this.watchBackgroundWork();
@@ -108,14 +109,6 @@ export class ActionDriver implements Driver {
       sequels: this.sequels.map(({ name }) => name),
       earlySequels: mayBeOvertaken ? this.earlySequels.map(({ name }) => name) : [],
     };
-  }
-
-  /** Returns the scope of the tested action's faults; null if it could not be sent. */
-  private async prepareAndSend(): Promise<Scope | null> {
-    if (!(await this.meeting.prepare())) return null;
-    const scope = { name: this.tested.effect.name };
-    await this.context.faults.within(scope, () => this.sendTestedAction());
-    return scope;
   }
 
   private async sendTestedAction(): Promise<void> {
