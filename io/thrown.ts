@@ -14,6 +14,8 @@ const MAX_FRAMES = 6;
 const MAX_CAUSES = 3;
 const MAX_MESSAGE = 500;
 const FRAME = /^\s+at (?:.*? \(|async )?(file:\/\/)?(.+?)(:\d+:\d+)\)?$/;
+/** Node lists the files that have led to a missing module, which the frames show too. */
+const REQUIRE_STACK = /\nRequire stack:.*/s;
 const OUR_FOLDERS = (IS_SOURCE ? ['io/', 'kit/', 'harness/', 'conformance/', 'runs/'] : ['dist/']).map(packaged);
 
 function ownFrame(line: string): readonly string[] {
@@ -29,7 +31,9 @@ function ownFrame(line: string): readonly string[] {
 function messageOf(error: unknown, causesLeft = MAX_CAUSES): string {
   const { message, code, cause } = Object(error);
   /** A connection that fails at several addresses has only a code. */
-  const own = String(message || code || error).slice(0, MAX_MESSAGE);
+  const own = String(message || code || error)
+    .replace(REQUIRE_STACK, '')
+    .slice(0, MAX_MESSAGE);
   const because = cause === undefined || cause === null || causesLeft === 0 ? '' : messageOf(cause, causesLeft - 1);
   return own.includes(because) ? own : `${own}, caused by: ${because}`;
 }

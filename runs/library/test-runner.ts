@@ -1,5 +1,5 @@
 /** What differs between vitest, Jest, node:test and Mocha: how a test is skipped, keeps its turn, and knows its file. */
-import { resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 
 /** What every test runner has: `import { describe, it } from 'vitest'`, or from `@jest/globals` or `node:test`. */
 export interface TestRunner {
@@ -53,12 +53,16 @@ function skipInJest(name: string): (() => void) | undefined {
   return () => Object.defineProperty(entry, 'status', { get: status, set: () => {} });
 }
 
-function placeOf({ task, filePath }: Context): SuitePlace {
+/** Jest has no ids of suites. It loads this module anew for each test file, so their number in the file serves as one. */
+let suites = 0;
+
+function placeOf({ task, filePath }: Context, suiteNumber: number): SuitePlace {
   const { name = '', filepath } = task?.file ?? {};
   const ofJest = jestGlobal<{ readonly state?: { readonly testPath?: string } }>('$$jest-matchers-object');
+  const fileOfJest = jestGlobal('JEST_STATE_SYMBOL') === undefined ? undefined : ofJest?.state?.testPath;
   return {
-    suiteId: task?.suite?.id,
-    testFile: filepath ?? filePath ?? ofJest?.state?.testPath,
+    suiteId: task?.suite?.id ?? (fileOfJest && `${relative('', fileOfJest)}#${suiteNumber}`),
+    testFile: filepath ?? filePath ?? fileOfJest,
     projectRoot: filepath?.endsWith(`/${name}`) ? resolve(filepath.slice(0, -name.length)) : undefined,
   };
 }
@@ -73,14 +77,14 @@ export interface RunnerTest {
 }
 
 /** vitest and Jest read the third argument of `it`; node:test has no timeout. */
-function registerTest(it: TestRunner['it'], { name, seconds, run }: RunnerTest): void {
+function registerTest(it: TestRunner['it'], suiteNumber: number, { name, seconds, run }: RunnerTest): void {
   let markSkipped: (() => void) | undefined;
   function body(this: Context | undefined): Promise<void> {
     // biome-ignore lint/complexity/noArguments: Jest takes a declared parameter for a callback, and vitest for fixtures.
     const context: Context = arguments[0] ?? this ?? {};
     const saySkipped = (why: string): void => show(`Skipped, though this runner shows a pass: ${name} (${why})`);
     return run({
-      place: placeOf(context),
+      place: placeOf(context, suiteNumber),
       skip: context.skip?.bind(context) ?? markSkipped ?? saySkipped,
       note: context.diagnostic?.bind(context) ?? show,
     });
@@ -94,6 +98,7 @@ const IN_ORDER = { concurrent: false, sequential: true, shuffle: false };
 
 /** The tests run one after the other, even if the runner starts them at once. */
 export function registerSuite({ describe, it }: TestRunner, title: string, tests: readonly RunnerTest[]): void {
+  const suiteNumber = ++suites;
   let previous: Promise<unknown> = Promise.resolve();
   function inTurn(work: () => Promise<void>): Promise<void> {
     const done = previous.then(work);
@@ -101,7 +106,8 @@ export function registerSuite({ describe, it }: TestRunner, title: string, tests
     return done;
   }
   function body(): void {
-    for (const test of tests) registerTest(it, { ...test, run: (running) => inTurn(() => test.run(running)) });
+    for (const test of tests)
+      registerTest(it, suiteNumber, { ...test, run: (running) => inTurn(() => test.run(running)) });
   }
   const isVitest = 'shuffle' in describe;
   Reflect.apply(describe, undefined, isVitest ? [title, { ...IN_ORDER }, body] : [title, body]);

@@ -17,6 +17,7 @@ export const LONGEST: readonly string[] = [
   'test/effects/stores/connections.full.test.ts',
   'test/pages.slow.test.ts',
   'test/pipelines/pipelines.slow.test.ts',
+  'test/projects/projects.full.test.ts',
   'test/released/stored.slow.test.ts',
 ];
 

@@ -58,10 +58,11 @@ export class Project {
     return files.flatMap(({ assertionResults }) => assertionResults);
   }
 
-  /** The file that each stored run points at. */
-  artifacts(): readonly string[] {
+  /** This field of the header of each stored run. */
+  recorded(field: string): readonly string[] {
     const names = readdirSync(join(this.folder, '.finality/runs')).filter((name) => name.endsWith('.ndjson'));
-    return names.flatMap((name) => /"artifact":"(.*?)"/.exec(this.read(`.finality/runs/${name}`))?.[1] ?? []).sort();
+    const pattern = new RegExp(`"${field}":"(.*?)"`);
+    return names.flatMap((name) => pattern.exec(this.read(`.finality/runs/${name}`))?.[1] ?? []).sort();
   }
 }
 

@@ -44,7 +44,8 @@ function testWallet(project: Project, runner: string, wallet: { file: string; lo
     ];
     expect(namesOf(results, 'passed')).toEqual(expect.arrayContaining(passed));
     expect(namesOf(results, wallet.skipped)).toContain('hooks conformance the cases for hooks with reverse');
-    expect(project.artifacts()).toEqual(['src/hooks.spec.ts', 'src/hooks.ts']);
+    expect(project.recorded('artifact')).toEqual(['src/hooks.spec.ts', 'src/hooks.ts']);
+    expect(new Set(project.recorded('suiteId')).size).toBe(2);
   });
 
   test('tsc is clean', () => {

@@ -76,3 +76,10 @@ test('an error of syntax makes the target unusable', () => {
 test('without TypeScript in the project, a decorated field gets advice and is no violation', () => {
   expect(project(WITH_DECORATORS, { hasTypeScript: false })(LEGACY)).toMatch(/^3:.*compile the module first/);
 });
+
+test.each([
+  ["import '~/database';", /^3:.*Cannot find module '~.database'" at hold\.ts.*compile the module first/],
+  ['process.exit(1);', /^3:.*exited with code 1 before createHooks returned.*abortOnError/],
+])('a module with %s is unusable, and gets advice', (entity, expected) => {
+  expect(project({})(entity)).toMatch(expected);
+});

@@ -42,6 +42,18 @@ export interface Surroundings {
   afterClose(): Promise<void>;
 }
 
+/** What Node and the compilers say of a module that needs a step of its project's build. */
+const NOT_LOADED = /Cannot find (module|package)|Unknown file extension|ParseError|Unexpected token|import statement/;
+const BUILD_FIRST =
+  'Only the aliases and options of tsconfig.json apply here. Install what is missing, or compile the module first and give the compiled file';
+
+/** `why`: how the module has ended before it had made its hooks. */
+function withAdvice(why: string, { uncaught, process: ended }: ModuleProcess): string {
+  if (uncaught !== undefined) return NOT_LOADED.test(uncaught.message) ? `${why}. ${BUILD_FIRST}` : why;
+  if (!ended.exit?.code) return why;
+  return `${why} before createHooks returned. To see the reason here, let it throw instead, as NestJS does with abortOnError: false`;
+}
+
 export function moduleInstance(file: string, { setting, printed, variables }: Surroundings): Instance {
   const env = { ...process.env, ...variables };
   const waiting = new Map<number, (heard: Heard) => void>();
@@ -58,7 +70,7 @@ export function moduleInstance(file: string, { setting, printed, variables }: Su
   return {
     created: new Promise((resolve, reject) => {
       isCreated = resolve;
-      void ended.then((why) => reject(new Error(why)));
+      void ended.then((why) => reject(new Error(withAdvice(why, module))));
     }),
     ended,
     call(hook, call) {
