@@ -14,7 +14,7 @@ npm install --no-audit --no-fund --prefer-offline "git+file://$repository#$commi
 test "$(node_modules/.bin/finality --version)" = "$(node -p "require('composite-finality/package.json').version")"
 node_modules/.bin/finality sim node_modules/composite-finality/examples/invoice-strict.composite.json --runs 2000 --workers 2 >said.txt 2>&1 ||
   { cat said.txt; exit 1; }
-node_modules/.bin/finality main --workers 1 >said.txt 2>&1 || { cat said.txt; exit 1; }
+node_modules/.bin/finality main --runs 120000 --workers 1 >said.txt 2>&1 || { cat said.txt; exit 1; }
 node --input-type=module -e "
   import { parseDraft } from 'composite-finality';
   import { COMPENSATION_URI } from 'composite-finality/a2a';

@@ -148,7 +148,7 @@ describe('an empty project', () => {
   });
 
   test('runs the main job', () => {
-    expect(project.run('finality main --workers 1')).toContain('T1');
+    expect(project.run('finality main --runs 120000 --workers 1')).toContain('T1');
   });
 
   test('runs a campaign on PostgreSQL', async () => {
