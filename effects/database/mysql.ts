@@ -53,11 +53,18 @@ async function preparedAmong(link: Link, tried: readonly string[]): Promise<read
   return tried.filter((xid) => ids.includes(branchIdOf(xid)));
 }
 
+const driver = () =>
+  optionalLibrary('mysql2', () => import('mysql2/promise')).catch((error: Error) =>
+    Promise.reject(new CouldNotRun('adapter', error.message)),
+  );
+
 export const MYSQL: Engine = {
   scheme: 'mysql',
   port: 3306,
   folders: () => ['/usr/sbin', '/usr/libexec'],
   async start({ folder, password: secret, start, run }, isOpen) {
+    /** Without the driver, the server would only seem never to get ready. */
+    await driver();
     const password = isOpen ? '' : secret;
     const [path, first] = [join(folder, 'socket'), join(folder, 'first.sql')];
     const common = ['--no-defaults', `--datadir=${join(folder, 'data')}`, ...SETTINGS];
@@ -71,9 +78,7 @@ export const MYSQL: Engine = {
   },
   stopSignal: 'SIGKILL',
   async connect({ address, user, password, tls }, database) {
-    const { createConnection } = await optionalLibrary('mysql2', () => import('mysql2/promise')).catch((error: Error) =>
-      Promise.reject(new CouldNotRun('adapter', error.message)),
-    );
+    const { createConnection } = await driver();
     const where = 'path' in address ? { socketPath: address.path } : address;
     const ssl = tls && { ssl: { ...Object(tls), verifyIdentity: tls.checkServerIdentity === undefined } };
     const login = { user, password, ...(database && { database }) };
