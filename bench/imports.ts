@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { buildOfCommit } from './support/builds.ts';
 
-const ROUNDS = 3;
+const ROUNDS = 5;
 const ROWS = [
   { row: 'composite-finality', file: 'index.js', use: '' },
   { row: 'composite-finality/fast-check', file: 'runs/fast-check/index.js', use: '' },

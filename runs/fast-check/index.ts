@@ -23,6 +23,7 @@ import { usageError } from '../input-error.ts';
 import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-input.ts';
 import type { PlanRun } from '../library/fault-plan.ts';
 import { type DraftInput, given, type Input } from '../library/given.ts';
+import { onDemand } from '../library/on-demand.ts';
 import { Schedules } from './arbitrary.ts';
 import type { ModelOptions } from './models.ts';
 import { Player } from './player.ts';
@@ -30,12 +31,14 @@ import { Player } from './player.ts';
 export type { Tape } from '../../sims/run/choices.ts';
 export { type HooksSchedule, hooksSchedules } from './hooks-schedules.ts';
 export { compositeModel, type Model, type ModelOptions, taskModel } from './models.ts';
-export { type RunScheduleOptions, runSchedule, type ScheduleRun } from './run-schedule.ts';
+export type { RunScheduleOptions, ScheduleRun } from './run-schedule.ts';
 export type { PlayedRun, Schedule } from './schedule.ts';
 export { type SinkSchedule, sinkSchedules } from './sink-schedules.ts';
 export type { CompositePlanEntry, PlanRun, Schedules, TaskPlanEntry };
 export type CompositePlan = readonly CompositePlanEntry[];
 export type TaskPlan = readonly TaskPlanEntry[];
+
+export const runSchedule = onDemand(async () => (await import('./run-schedule.ts')).runSchedule);
 
 export interface ScheduleOptions extends ModelOptions {
   /** As `--faults`. Default: `main`, all scenarios. */

@@ -2,7 +2,7 @@
 
 type Async = (...args: never[]) => Promise<unknown>;
 
-const onDemand = <Loaded extends Async>(load: () => Promise<Loaded>): Loaded =>
+export const onDemand = <Loaded extends Async>(load: () => Promise<Loaded>): Loaded =>
   (async (...args) => (await load())(...args)) as Loaded;
 
 export const checkPartyLog = onDemand(async () => (await import('./party-log.ts')).checkPartyLog);
