@@ -9,7 +9,7 @@
 import { preciseTime } from '../../io/clock.ts';
 import { accountsOf } from '../check/accounts.ts';
 import { check, type Violation } from '../check/check.ts';
-import { actionsBefore, sequelsOf } from '../file/flows.ts';
+import { actionsBefore, sequelsOf, undoesAction } from '../file/flows.ts';
 import type { Action, Effect } from '../file/spec.ts';
 import { hasWorker } from '../file/spec.ts';
 import { stateOf } from '../history/counts.ts';
@@ -88,8 +88,8 @@ export class ActionDriver implements Driver {
     await context.faults.within(scope, async () => {
       if (scope !== null) await this.sendTestedAction();
       if (!context.isOvertaking) context.races.resumeWorker();
-      if (context.isSequelEarly) await this.sendEarlySequel();
       await clients.letBuyersReturn();
+      if (context.isSequelEarly) await this.sendEarlySequel();
       await this.watchBackgroundWork();
     });
     await deliverLateCalls(context);
@@ -209,9 +209,12 @@ export class ActionDriver implements Driver {
     return this.nextActions.filter((action) => ![action, ...actionsBefore(action, spec)].some(isTooLateFor));
   }
 
-  /** Those that need no further action before them. */
+  /** Those that need no further action before them. What is only pending may yet be declined, so nothing but an undo follows it. */
   private get earlySequels(): readonly Action[] {
-    return this.nextActions.filter((action) => actionsBefore(action, this.context.spec).every(this.isTaken));
+    const { context, tested } = this;
+    return this.nextActions
+      .filter((action) => actionsBefore(action, context.spec).every(this.isTaken))
+      .filter((action) => tested.wasPending !== true || undoesAction(action, tested.effect));
   }
 
   private async sendEarlySequel(): Promise<void> {
