@@ -76,6 +76,8 @@ test.each([
   if (file === RELAY_WITH_CLOCK) expect(reasonIn(wrong, broken)).toBe('edge/acted-meanwhile');
   const { exitCode, text } = await tested(repaired(file), { jobs: 1 });
   expect(exitCode, text).toBe(0);
+  /** Both deliveries are held, also the one that goes on at the very moment of the response. */
+  if (file === SAGA) expect(text).toContain('1 fault: 2 of 2 run');
 });
 
 test.each([
