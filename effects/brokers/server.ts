@@ -1,6 +1,7 @@
 /** What all brokers share: their starts and their end, the connections that are passed, and when they can be restored. */
 import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../io/could-not-run.ts';
+import { isError } from '../../io/realms.ts';
 import type { Broker, BrokerSetting } from './broker.ts';
 import type { Ends, Passage } from './passage.ts';
 import { Site } from './site.ts';
@@ -106,7 +107,7 @@ export abstract class BrokerServer<Wire extends AnyPassage> implements Broker {
       const { port } = this;
       const socket = await this.setting.network.connect(await port).catch((error: Error) => error);
       const hasRestarted = port !== this.port;
-      if (socket instanceof Error) {
+      if (isError(socket)) {
         if (!hasRestarted) throw new CouldNotRun('harness', `the broker takes no connection: ${socket.message}`);
       } else if (hasRestarted) socket.destroy();
       else return socket.on('error', () => {});

@@ -4,6 +4,7 @@
  */
 
 import { CouldNotRun, unlessEnded } from '../../io/could-not-run.ts';
+import { isError } from '../../io/realms.ts';
 import type { ConformanceLevel, FoundScheduleResult } from '../../properties/results/result.ts';
 import type { Journal } from '../../sims/run/journal.ts';
 import type { Part } from '../../sims/run/parts.ts';
@@ -118,7 +119,7 @@ export class Search {
       notes.now = trial.now();
       return null;
     } catch (error) {
-      if (!(error instanceof Error)) throw error;
+      if (!isError(error)) throw error;
       return { fault: error instanceof CouldNotRun ? error.fault : 'target', why: error.message };
     } finally {
       await trial.end();

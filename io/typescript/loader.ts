@@ -16,6 +16,8 @@ const DECORATOR = /^\s*(export\s+)?@[A-Za-z_$]|[({,;]\s*@[\w$.]+\(/m;
 /** As in `id!: number`. It hides an accessor of the base class only under `useDefineForClassFields`. */
 const FIELD_OF_SUBCLASS = /\bclass\s[^{]*\bextends\b[\s\S]*\w!:/;
 const MODULE_SYNTAX = /^(import|export)\s/m;
+/** tsc leaves it also in CommonJS, where test runners and tsx make it work. */
+const IMPORT_META = 'import.meta';
 /** jiti compiles a decorated field to a call of this, which throws once the class is used. */
 const BROKEN_FIELD = '_initializerWarningHelper(';
 
@@ -52,9 +54,10 @@ function load(path: string, cacheFolder: string | undefined, tsconfigPaths: bool
       return code;
     }
     rememberSourceMap(filename, output.map);
-    if (MODULE_SYNTAX.test(output.code)) return ownCompiler.transform({ ...file, source: output.code, ts: false });
-    shareWithRequire(jiti);
-    return output.code;
+    const isCommonJs = !MODULE_SYNTAX.test(output.code);
+    if (isCommonJs) shareWithRequire(jiti);
+    if (isCommonJs && !output.code.includes(IMPORT_META)) return output.code;
+    return ownCompiler.transform({ ...file, source: output.code, ts: false });
   }
 
   const jiti = jitiFor(path, { fsCache: false, tsconfigPaths, transform: (file) => ({ code: compiled(file) }) });

@@ -13,6 +13,7 @@ import {
   realpathSync,
   renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -27,6 +28,14 @@ export interface Output {
 
 /** By the path of the source. */
 type Outputs = Readonly<Record<string, Output>>;
+
+interface Compiled {
+  readonly outputs: Outputs;
+  /** The stamp of each file of declarations that tsc has read. It copies from them, for example the values of a `const enum`. */
+  readonly declarations: Readonly<Record<string, string>>;
+}
+
+const NOTHING: Compiled = { outputs: {}, declarations: {} };
 
 /** They change which files tsc writes, and not what those mean. Errors of types are for the project's own build. */
 const ONLY_CODE = {
@@ -51,6 +60,14 @@ const ONLY_CODE = {
 /** tsc numbers its errors of syntax from 1002 on, and still writes what it guesses was meant. */
 const SYNTAX_ERROR = /^(.+)\(\d+,\d+\): error TS1[01]\d\d: .*/gm;
 
+const LISTED_DECLARATIONS = /^\/.*\.d\.[cm]?ts$/gm;
+
+/** A project has thousands of declarations, which are too many to read at each start. */
+function stampOf(path: string): string {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return `${stats?.size} ${stats?.ctimeMs}`;
+}
+
 const textOf = (path: string): string => readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
 
 function outputsIn(folder: string): Outputs {
@@ -66,7 +83,7 @@ function outputsIn(folder: string): Outputs {
 }
 
 /** `typescript`: the folder of that package. The result has `file`, and no file with an error of syntax. */
-function compile(file: string, project: Project, typescript: string): Outputs {
+function compile(file: string, project: Project, typescript: string): Compiled {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-tsc-')));
   try {
     /** For ESNext, tsc leaves decorators to a bundler. */
@@ -77,13 +94,14 @@ function compile(file: string, project: Project, typescript: string): Outputs {
     const scope = (include ?? files) === undefined && { include: [dirname(project.path)] };
     const config = { extends: project.path, compilerOptions, files: [file], ...scope };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
-    const args = [join(typescript, 'bin', 'tsc'), '--project', folder, '--pretty', 'false'];
+    const args = [join(typescript, 'bin', 'tsc'), '--project', folder, '--pretty', 'false', '--listFiles'];
     const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', maxBuffer: 2 ** 28 });
     const errors = new Map(
       [...stdout.matchAll(SYNTAX_ERROR)].reverse().map(([line, path = '']) => [resolve(path), line]),
     );
     const outputs = Object.fromEntries(Object.entries(outputsIn(folder)).filter(([path]) => !errors.has(path)));
-    if (file in outputs) return outputs;
+    const stamps = (stdout.match(LISTED_DECLARATIONS) ?? []).map((path) => [path, stampOf(path)]);
+    if (file in outputs) return { outputs, declarations: Object.fromEntries(stamps) };
     const why = errors.get(file) ?? `${stdout}${stderr}`.trim().split('\n', 1)[0];
     throw new Error(`the project's TypeScript cannot compile ${relative('', file)}: ${why}`);
   } finally {
@@ -100,22 +118,25 @@ function cacheFileOf(project: Project, typescript: string): string {
   return join(dirname(typescript), '.cache', 'composite-finality', `${name}.json`);
 }
 
-/** Nothing, once any of its sources has changed. */
-function readCache(cacheFile: string): Outputs {
+/** Nothing, once any of its sources or declarations has changed. */
+function readCache(cacheFile: string): Compiled {
   try {
-    const outputs: Outputs = JSON.parse(textOf(cacheFile));
-    return Object.entries(outputs).every(([path, { source }]) => textOf(path) === source) ? outputs : {};
+    const cached: Compiled = JSON.parse(textOf(cacheFile));
+    const isCurrent =
+      Object.entries(cached.outputs).every(([path, { source }]) => textOf(path) === source) &&
+      Object.entries(cached.declarations).every(([path, stamp]) => stampOf(path) === stamp);
+    return isCurrent ? cached : NOTHING;
   } catch {
-    return {};
+    return NOTHING;
   }
 }
 
 /** Another process may read it meanwhile. A folder that cannot be written only costs time. */
-function writeCache(cacheFile: string, outputs: Outputs): void {
+function writeCache(cacheFile: string, compiled: Compiled): void {
   const unfinished = `${cacheFile}.${process.pid}`;
   try {
     mkdirSync(dirname(cacheFile), { recursive: true });
-    writeFileSync(unfinished, JSON.stringify(outputs));
+    writeFileSync(unfinished, JSON.stringify(compiled));
     renameSync(unfinished, cacheFile);
   } catch {
     if (existsSync(unfinished)) rmSync(unfinished);
@@ -132,10 +153,12 @@ export class ProjectCompiler {
     const typescript = nearest(join('node_modules', 'typescript'), project.path);
     if (typescript === undefined) return undefined;
     const cacheFile = cacheFileOf(project, typescript);
-    let outputs = readCache(cacheFile);
+    const cached = readCache(cacheFile);
+    let { outputs } = cached;
     if (!(file in outputs)) {
-      outputs = { ...outputs, ...compile(file, project, typescript) };
-      writeCache(cacheFile, outputs);
+      const added = compile(file, project, typescript);
+      outputs = { ...outputs, ...added.outputs };
+      writeCache(cacheFile, { outputs, declarations: { ...cached.declarations, ...added.declarations } });
     }
     this.known.set(project, outputs);
     return outputs[file];

@@ -1,6 +1,6 @@
 /** The TypeScript project that a file belongs to. */
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import type { TsConfigJsonResolved } from 'get-tsconfig';
 import { bundledLibrary } from '../libraries/bundled.ts';
 
@@ -21,7 +21,7 @@ export function nearest(name: string, file: string): string | undefined {
 }
 
 /** In production, the file may extend one that is not installed. Most modules work without it. */
-function projectAt(path: string): Project | undefined {
+function readProject(path: string): Project | undefined {
   const { parseTsconfig } = bundledLibrary('get-tsconfig');
   try {
     return { path, config: parseTsconfig(path) };
@@ -30,11 +30,27 @@ function projectAt(path: string): Project | undefined {
   }
 }
 
+function projectAt(path: string): Project | undefined {
+  if (!projects.has(path)) projects.set(path, readProject(path));
+  return projects.get(path);
+}
+
+/** In the layouts of Nx and Vite, tsconfig.json has no files, and refers to others such as tsconfig.app.json. */
+function ownerOf(file: string, project: Project): Project {
+  const { references = [] } = project.config;
+  if (references.length === 0) return project;
+  const referenced = references
+    .map(({ path }) => resolve(dirname(project.path), path))
+    .flatMap((path) => projectAt(path.endsWith('.json') ? path : join(path, 'tsconfig.json')) ?? []);
+  const { createFilesMatcher } = bundledLibrary('get-tsconfig');
+  /** Without the second argument, the library probes the file system to learn whether case matters. */
+  return [project, ...referenced].find((each) => createFilesMatcher(each, true)(file)) ?? project;
+}
+
 /** An installed package is no part of the project around it. */
 export function projectOf(file: string): Project | undefined {
   if (file.includes('/node_modules/')) return undefined;
   const path = nearest('tsconfig.json', file);
-  if (path === undefined) return undefined;
-  if (!projects.has(path)) projects.set(path, projectAt(path));
-  return projects.get(path);
+  const project = path === undefined ? undefined : projectAt(path);
+  return project && ownerOf(file, project);
 }

@@ -2,6 +2,7 @@
 import { createReadStream } from 'node:fs';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { isError } from '../../io/realms.ts';
 import { damagedGzip, isGzip } from '../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../model/input.ts';
 import { STDIN, systemReason } from '../files.ts';
@@ -44,7 +45,7 @@ export async function streamInto(
     }
     return parsed(null);
   } catch (error) {
-    if (!(error instanceof Error)) throw error;
+    if (!isError(error)) throw error;
     if ('syscall' in error) return refused('', systemReason(error), 'check the path and its permissions');
     if ('code' in error && String(error.code).startsWith('Z_')) return damagedGzip(error);
     throw error;

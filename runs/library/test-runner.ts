@@ -30,6 +30,9 @@ interface Context {
     readonly file?: { readonly name: string; readonly filepath: string };
   };
   readonly filePath?: string;
+  /** These two are Mocha's. */
+  readonly test?: { readonly file?: string };
+  timeout?(ms: number): void;
   skip?(why: string): void;
   diagnostic?(text: string): void;
 }
@@ -40,13 +43,29 @@ function jestGlobal<Value>(description: string): Value | undefined {
   return symbol && Reflect.get(globalThis, symbol);
 }
 
+interface JestSuite {
+  readonly name: string;
+  readonly children?: readonly { readonly name: string }[];
+}
+
+/** The suite whose tests are being registered. */
+const suiteOfJest = (): JestSuite | undefined =>
+  jestGlobal<{ readonly currentDescribeBlock?: JestSuite }>('JEST_STATE_SYMBOL')?.currentDescribeBlock;
+
+/** No suite can opt out of Jest's `randomize`, and the last test concludes from the others. So Jest gets only a copy to shuffle. */
+function keepOrderInJest(title: string): void {
+  const suite = suiteOfJest();
+  if (suite?.name !== title || suite.children === undefined) return;
+  const { children } = suite;
+  Object.defineProperty(suite, 'children', { get: () => [...children], set: () => {} });
+}
+
 /**
  * Jest has no way to skip a test that has begun, and only the running target shows whether a case applies. So the returned function
  * sets the status in Jest's own entry of the test that was just registered.
  */
 function skipInJest(name: string): (() => void) | undefined {
-  type State = { readonly currentDescribeBlock?: { readonly children?: readonly { readonly name: string }[] } };
-  const entry = jestGlobal<State>('JEST_STATE_SYMBOL')?.currentDescribeBlock?.children?.at(-1);
+  const entry = suiteOfJest()?.children?.at(-1);
   if (entry?.name !== name || !('status' in entry)) return undefined;
   /** A hook of the user, such as `afterEach`, may still fail the test. */
   const status = (): string => (Object(entry).errors?.length > 0 ? 'done' : 'skip');
@@ -56,13 +75,13 @@ function skipInJest(name: string): (() => void) | undefined {
 /** Jest has no ids of suites. It loads this module anew for each test file, so their number in the file serves as one. */
 let suites = 0;
 
-function placeOf({ task, filePath }: Context, suiteNumber: number): SuitePlace {
+function placeOf({ task, filePath, test }: Context, suiteNumber: number): SuitePlace {
   const { name = '', filepath } = task?.file ?? {};
   const ofJest = jestGlobal<{ readonly state?: { readonly testPath?: string } }>('$$jest-matchers-object');
   const fileOfJest = jestGlobal('JEST_STATE_SYMBOL') === undefined ? undefined : ofJest?.state?.testPath;
   return {
     suiteId: task?.suite?.id ?? (fileOfJest && `${relative('', fileOfJest)}#${suiteNumber}`),
-    testFile: filepath ?? filePath ?? fileOfJest,
+    testFile: filepath ?? filePath ?? test?.file ?? fileOfJest,
     projectRoot: filepath?.endsWith(`/${name}`) ? resolve(filepath.slice(0, -name.length)) : undefined,
   };
 }
@@ -76,12 +95,13 @@ export interface RunnerTest {
   run(test: RunningTest): Promise<void>;
 }
 
-/** vitest and Jest read the third argument of `it`; node:test has no timeout. */
+/** vitest and Jest read the third argument of `it`, Mocha takes the timeout from the running test, and node:test has none. */
 function registerTest(it: TestRunner['it'], suiteNumber: number, { name, seconds, run }: RunnerTest): void {
   let markSkipped: (() => void) | undefined;
   function body(this: Context | undefined): Promise<void> {
     // biome-ignore lint/complexity/noArguments: Jest takes a declared parameter for a callback, and vitest for fixtures.
     const context: Context = arguments[0] ?? this ?? {};
+    if (typeof context.timeout === 'function') context.timeout(1000 * seconds);
     const saySkipped = (why: string): void => show(`Skipped, though this runner shows a pass: ${name} (${why})`);
     return run({
       place: placeOf(context, suiteNumber),
@@ -108,6 +128,7 @@ export function registerSuite({ describe, it }: TestRunner, title: string, tests
   function body(): void {
     for (const test of tests)
       registerTest(it, suiteNumber, { ...test, run: (running) => inTurn(() => test.run(running)) });
+    keepOrderInJest(title);
   }
   const isVitest = 'shuffle' in describe;
   Reflect.apply(describe, undefined, isVitest ? [title, { ...IN_ORDER }, body] : [title, body]);

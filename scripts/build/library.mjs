@@ -1,6 +1,6 @@
 // The library, as ES modules and as CommonJS. All subpaths are one bundle in chunks, so each module and its state exist once.
 import { readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { build, transform } from 'esbuild';
 import { bundling, COMMONJS, ENTRIES, write } from './shared.mjs';
 
@@ -17,8 +17,20 @@ const deferredRoles = {
     })),
 };
 
+/** Jest's `resetModules` forgets the loaded files. An engine that loads later must still get the classes and the state that the test has. */
+const runningOnce = (
+  name,
+  code,
+) => `const loadedChunks = (globalThis[Symbol.for("composite-finality.chunks")] ??= new Map());
+const chunkKey = module.path + ${JSON.stringify(name)};
+if (!loadedChunks.has(chunkKey)) {
+${code}loadedChunks.set(chunkKey, module.exports);
+}
+module.exports = loadedChunks.get(chunkKey);
+`;
+
 /** esbuild cannot split CommonJS, so each chunk is converted. Jest has no `import()`, which therefore becomes `require`. */
-async function asCommonJs(text) {
+async function asCommonJs(name, text) {
   const { code } = await transform(text, {
     format: 'cjs',
     platform: 'node',
@@ -27,7 +39,8 @@ async function asCommonJs(text) {
     define: { 'import.meta': 'importMeta' },
   });
   const importMeta = 'const importMeta = { url: require("node:url").pathToFileURL(__filename).href };\n';
-  return `"use strict";\n${text.includes('import.meta') ? importMeta : ''}${code}`;
+  const body = dirname(name) === 'library' ? runningOnce(name, code) : code;
+  return `"use strict";\n${text.includes('import.meta') ? importMeta : ''}${body}`;
 }
 
 /** Returns the result of esbuild. Nothing is minified, and a comment names the source of each part, for those who follow a stack trace. */
@@ -44,7 +57,8 @@ export async function buildLibrary(folder) {
   await Promise.all(
     result.outputFiles.map(async ({ path, text }) => {
       write(path, text);
-      write(join(folder, COMMONJS, relative(folder, path)), await asCommonJs(text));
+      const name = relative(folder, path);
+      write(join(folder, COMMONJS, name), await asCommonJs(name, text));
     }),
   );
   write(join(folder, COMMONJS, 'package.json'), '{ "type": "commonjs" }\n');

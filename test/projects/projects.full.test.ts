@@ -98,6 +98,11 @@ describe('NestJS with TypeORM, under Jest in CommonJS', () => {
     expect(new Set(statuses)).toEqual(new Set(['passed']));
   });
 
+  test('the order of a suite and the classes hold under randomize and resetModules', () => {
+    const results = project.test(`${JEST} --randomize --seed 1 --resetModules more/settings`);
+    expect(new Set(results.map(({ status }) => status))).toEqual(new Set(['passed']));
+  });
+
   test('Jest 29 passes and skips as well', () => {
     install(project, 'jest@29.7.0');
     project.edit(

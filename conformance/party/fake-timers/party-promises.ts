@@ -1,4 +1,6 @@
 /** The calls of a party that its model has as invoked promises. They stay open until the harness ends them. */
+
+import { cloneInOurRealm } from '../../../io/realms.ts';
 import type { PartyObject, PartyReaction } from '../objects.ts';
 
 type Ending = Parameters<NonNullable<PartyObject['promise']>>[0];
@@ -20,7 +22,7 @@ export class PartyPromises {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
       const id = `promise ${++this.started}`;
-      this.open.set(id, { name, input: structuredClone(input), resolve, reject });
+      this.open.set(id, { name, input: cloneInOurRealm(input), resolve, reject });
       signal?.addEventListener('abort', () => {
         this.open.delete(id);
         reject(signal.reason);

@@ -1,6 +1,7 @@
 /** Runs one event of a party until its code has nothing left to do but wait, and collects what it has done as a reaction. */
 import { breathe, within } from '../../../io/clock.ts';
 import { onClock, routeClocks } from '../../../io/clock-routing.ts';
+import { cloneInOurRealm } from '../../../io/realms.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
 import type { PartyReaction } from '../objects.ts';
 import { PartyPromises } from './party-promises.ts';
@@ -31,7 +32,7 @@ export class Steps {
   }
 
   send(to: string, event: PartyEvent): void {
-    this.sends.push({ to, event: structuredClone(event) });
+    this.sends.push({ to, event: cloneInOurRealm(event) });
   }
 
   /** Runs code of the party on its clock. */

@@ -8,6 +8,7 @@
 
 import { isForOneOrder } from '../../../effects/drivers/items.ts';
 import { type Effect, isFirst, type Route, routeOf, type Spec, variableOf } from '../../../effects/file/spec.ts';
+import { cloneInOurRealm } from '../../../io/realms.ts';
 import { isObject, leavesOf, memberAt, PLACEHOLDER, placeholdersIn, withField } from '../../../io/values.ts';
 import {
   type Binding,
@@ -188,7 +189,7 @@ class Binder {
     let holder = this.sample;
     for (const [depth, name] of path.entries()) {
       const written = memberAt(body, path.slice(0, depth + 1));
-      const value = depth === path.length - 1 ? structuredClone(literal) : Array.isArray(written) ? [] : {};
+      const value = depth === path.length - 1 ? cloneInOurRealm(literal) : Array.isArray(written) ? [] : {};
       while (Array.isArray(holder) && holder.length < Number(name)) holder.push({});
       if (!Object.hasOwn(holder, name)) Object.defineProperty(holder, name, { value, enumerable: true });
       holder = Object(holder[name]);

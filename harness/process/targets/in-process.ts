@@ -2,6 +2,7 @@
 
 import { within } from '../../../io/clock.ts';
 import { cloned } from '../../../io/cloned.ts';
+import { isPromise } from '../../../io/realms.ts';
 import { thrownOf } from '../../../io/thrown.ts';
 import { ERROR_CODES, Refusal, type RpcError } from '../../../kit/contract/errors.ts';
 import type { TargetHost } from '../../../kit/contract/target-host.ts';
@@ -96,7 +97,7 @@ export class ObjectLife implements Life {
     this.killed();
     this.open.clear();
     const closing: unknown = (this.sink ?? (await this.making?.catch(() => undefined)))?.close?.();
-    if (closing instanceof Promise)
+    if (isPromise(closing))
       await within(
         closing.catch(() => {}),
         CLOSE_MS,

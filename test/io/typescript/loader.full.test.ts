@@ -45,7 +45,8 @@ function project(options: object, { type = 'commonjs', hasTypeScript = true } = 
   writeFileSync(join(cwd, 'tsconfig.json'), '{ /* shared */ "extends": "./base.json", }');
   writeFileSync(join(cwd, 'package.json'), JSON.stringify({ type }));
   writeFileSync(join(cwd, 'hooks.ts'), HOOKS);
-  return (entity: string) => {
+  return (entity: string, others: Record<string, string> = {}) => {
+    for (const [name, text] of Object.entries(others)) writeFileSync(join(cwd, name), text);
     writeFileSync(join(cwd, 'hold.ts'), entity);
     const args = [...COMMAND, 'test', 'sink', 'hooks:module:hooks.ts', '--case', 'hooks-plain'];
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
@@ -67,6 +68,27 @@ test('a change is compiled anew, and an exception has its line in the source', (
   const run = project(WITH_DECORATORS);
   expect(run(LEGACY)).toMatch(/^0:/);
   expect(run(`${LEGACY}\nthrow new Error('no connection');`)).toMatch(/^3:.*"no connection" at hold\.ts:6:/);
+});
+
+test('a change of a declaration alone is compiled anew', () => {
+  const run = project(WITH_DECORATORS);
+  const entity = `${LEGACY}\nif (Limit.Days < 7) throw new Error('too short');`;
+  expect(run(entity, { 'limits.d.ts': 'declare const enum Limit { Days = 7 }' })).toMatch(/^0:/);
+  expect(run(entity, { 'limits.d.ts': 'declare const enum Limit { Days = 1 }' })).toMatch(/^3:.*too short/);
+});
+
+test('import.meta works in a project that compiles to CommonJS', () => {
+  expect(project(WITH_DECORATORS)(`${LEGACY}\nequal(import.meta.url.endsWith('/hold.ts'), true);`)).toMatch(/^0:/);
+});
+
+test('the options are those of the reference that includes the file', () => {
+  const config = (fields: object) => JSON.stringify({ extends: './base.json', ...fields });
+  const files = {
+    'tsconfig.json': config({ files: [], references: [{ path: './spec.json' }, { path: './app.json' }] }),
+    'spec.json': config({ include: ['*.spec.ts'] }),
+    'app.json': config({ include: ['*.ts'], compilerOptions: WITH_DECORATORS }),
+  };
+  expect(project({})(LEGACY, files)).toMatch(/^0:/);
 });
 
 test('an error of syntax makes the target unusable', () => {

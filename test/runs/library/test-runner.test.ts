@@ -38,3 +38,15 @@ test('a runner that starts all tests at once and cannot skip gets a verdict, and
     expect.stringMatching(/^Not tested/),
   ]);
 });
+
+test('a runner that takes the timeout from the running test, as Mocha does, is given one', async () => {
+  const bodies: (() => Promise<void>)[] = [];
+  describeConformance('hooks', createHooks, {
+    describe: (_, body) => body(),
+    it: (_, body) => bodies.push(body),
+    cases: ['hooks-plain'],
+  });
+  const timeout = vi.fn();
+  await bodies[0]?.call({ timeout });
+  expect(timeout).toHaveBeenCalledWith(330_000);
+});

@@ -2,6 +2,7 @@
 import { ModuleProcess } from '../../../../harness/process/modules/module-process.ts';
 import { within } from '../../../../io/clock.ts';
 import { CannotStart, unlessEnded } from '../../../../io/could-not-run.ts';
+import { cloneInOurRealm } from '../../../../io/realms.ts';
 import { thrownOf, thrownText } from '../../../../io/thrown.ts';
 import {
   type CreateHooks,
@@ -105,7 +106,7 @@ export function functionInstance(
     ended,
     async call(hook, call) {
       const hooks = await making;
-      const response = onClock(() => responseOf(hooks, hook, structuredClone(call)));
+      const response = onClock(() => responseOf(hooks, hook, cloneInOurRealm(call)));
       const abandoned = ended.then((isClosed) => (isClosed === true ? within(response, ABANDONED_MS) : response));
       const heard = (await Promise.race([response, abandoned])) ?? KILLED;
       return killed.signal.aborted && heard.thrown !== undefined ? KILLED : heard;

@@ -8,6 +8,7 @@ import { Followers } from '../../../../../effects/clock/followers.ts';
 import { SharedClock } from '../../../../../effects/clock/shared-clock.ts';
 import type { TrialOptions } from '../../../../../harness/trial.ts';
 import { catchUp, preciseTime, within } from '../../../../../io/clock.ts';
+import { isPromise } from '../../../../../io/realms.ts';
 import { areTimersFake } from '../../../../../io/timers.ts';
 import type { HooksDatabase } from '../database/database.ts';
 import type { Sight } from '../history.ts';
@@ -166,7 +167,7 @@ export class HooksClock {
   private async awaitJob(job: unknown): Promise<number> {
     let hasEnded = false;
     const ended = new Promise<void>((resolve) => {
-      void Promise.resolve(job instanceof Promise ? job : undefined).finally(() => {
+      void Promise.resolve(isPromise(job) ? job : undefined).finally(() => {
         hasEnded = true;
         resolve();
       });

@@ -1,0 +1,23 @@
+/** In the sandbox of Jest, what Node makes belongs to another realm, and is no instance of our `Error`, `Object` or `Set`. */
+import { types } from 'node:util';
+
+export const isError = (value: unknown): value is Error => value instanceof Error || types.isNativeError(value);
+
+export const isPromise = (value: unknown): value is Promise<unknown> =>
+  value instanceof Promise || types.isPromise(value);
+
+/** A clone consists of built-in objects, so the name of each constructor says which of ours it stands for. */
+function adopt(clone: unknown): void {
+  if (typeof clone !== 'object' || clone === null || Object(clone) instanceof Object) return;
+  const ours = Reflect.get(globalThis, Object.getPrototypeOf(clone).constructor.name);
+  if (ours !== undefined) Object.setPrototypeOf(clone, ours.prototype);
+  const members = clone instanceof Set || clone instanceof Map ? [...clone.entries()].flat() : Object.values(clone);
+  for (const member of members) adopt(member);
+}
+
+/** `structuredClone`, with a result that belongs to the realm of this module and of the user's test. */
+export function cloneInOurRealm<Value>(value: Value): Value {
+  const clone = structuredClone(value);
+  adopt(clone);
+  return clone;
+}
