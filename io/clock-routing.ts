@@ -62,7 +62,8 @@ export function routeClocks(): () => void {
   route(promises.scheduler, 'yield', nextTurnOn);
   route(AbortSignal, 'timeout', timeoutSignalOn);
   route(Date, 'now', (clock) => () => clock.now);
-  route(Object.getPrototypeOf(performance), 'now', ({ performance: fake }) => fake.now);
+  /** The fake timers of a test runner put an object without a prototype in its place. */
+  route(Object.getPrototypeOf(performance) ?? performance, 'now', ({ performance: fake }) => fake.now);
   route(process, 'hrtime', (clock) => clock.hrtime);
   route(process.hrtime, 'bigint', (clock) => Reflect.get(clock.hrtime, 'bigint'));
   routeDate();

@@ -2,6 +2,7 @@
 const { describeConformance, InputError, verify } = require('composite-finality');
 
 jest.setTimeout(60_000);
+jest.useFakeTimers();
 
 const createHooks = () => {
   const states = new Map();
@@ -22,3 +23,7 @@ for (const name of ['first', 'second', 'third', 'fourth'])
   describeConformance('hooks', createHooks, { describe, it, name, cases: ['hooks-plain'] });
 
 it('shares its classes with an engine that loads later', () => expect(verify('none.json')).rejects.toThrow(InputError));
+
+it('routes the clocks of parties beside the fake timers of Jest', () => {
+  expect(require('composite-finality/fake-timers').withFakeTimers).toBeInstanceOf(Function);
+});
