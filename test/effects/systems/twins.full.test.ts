@@ -48,6 +48,13 @@ const SYSTEMS = [
     'edge/never-redelivered',
     'wallet>wallet-db',
   ],
+  [
+    'a rejection after an error of the store',
+    shopAndWallet('lost-message', { ...ON_NATS, env: { BUG: 'rejects' } }),
+    'request-lost',
+    'edge/rejected',
+    'wallet>wallet-db',
+  ],
 ] as const;
 
 test.each(SYSTEMS)('%s fails', async (_, file, fault, code, edge) => {
@@ -57,8 +64,8 @@ test.each(SYSTEMS)('%s fails', async (_, file, fault, code, edge) => {
   expect(reason).toMatchObject({ code, facts: { edge } });
 });
 
-/** The two programs that lose a message have one twin. */
-test.each(SYSTEMS.slice(0, -1))('the twin of %s passes every single fault', async (_, file) => {
+/** The three programs that lose a message have one twin. */
+test.each(SYSTEMS.slice(0, -2))('the twin of %s passes every single fault', async (_, file) => {
   const { result } = await tested(repaired(file));
   expect(result.cases.filter(({ verdict }) => verdict.verdict !== 'passed')).toEqual([]);
   expect(result.oddities).toEqual([]);

@@ -90,9 +90,9 @@ export const publish = (subject, value) =>
   });
 
 /** Declares a stream and its consumer. A message is acknowledged once `handle` has succeeded, or else comes again after a second. */
-export async function consume(name, handle, storage = 'file', acksFirst = false) {
-  const again = () =>
-    new Promise((done) => setTimeout(done, 200)).then(() => consume(name, handle, storage, acksFirst));
+export async function consume(name, handle, storage = 'file', bug = undefined) {
+  const acksFirst = bug === 'acks-first';
+  const again = () => new Promise((done) => setTimeout(done, 200)).then(() => consume(name, handle, storage, bug));
   const config = { durable_name: name, deliver_subject: `to.${name}`, ack_policy: 'explicit', ack_wait: 1e9 };
   try {
     await publish(`$JS.API.STREAM.CREATE.${name}`, { name, subjects: [name], storage });
@@ -105,7 +105,7 @@ export async function consume(name, handle, storage = 'file', acksFirst = false)
     if (acksFirst) acknowledge();
     handle(value).then(
       () => acksFirst || acknowledge(),
-      () => {},
+      () => bug === 'rejects' && socket.write(`PUB ${reply} 5\r\n+TERM\r\n`),
     );
   });
   socket.on('close', again);
