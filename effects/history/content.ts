@@ -10,7 +10,10 @@ const MAX_SHOWN_FIELDS = 6;
 const PLAIN_VALUE = /^(?:-?\d{1,7}(?:\.\d{1,4})?|[a-z][a-z_.-]{0,19}|[A-Z][A-Z_]{0,19}|(?:[A-Z][a-z]{2,11}){1,3})$/;
 /** A word may be a password, so it is shown only under one of these names. */
 const NAME_OF_STATE = /(?:state|status|type|kind|action|op|operation|event|command|step|result|outcome|currency)$/i;
-const PRIVATE_NAME = /auth|token|secret|pass|pw|cred|session|pin(?!g)|otp|cv[cvn]|card|code|key|verif|reset|ssn/i;
+const PRIVATE_NAME =
+  /auth|token|secret|pass|pw|cred|session|pin(?!g)|otp|mfa|cv[cvn]|csc|card|code|key|verif|reset|ssn/i;
+/** Such a name says nothing of its value, as in `args.0`, or in a list of names and values. */
+const VAGUE_NAME = /^(?:(?:value|data|payload|args|params|\d+)(?:\.|$))*$|\d\.value$/i;
 /** A retry may have a new key, a new time, and the number of its attempt. */
 const withoutIdsAndTimes = (text: string): string =>
   text.replace(/[\w.:+-]{8,}/g, (word) => (/\d/.test(word) ? '?' : word));
@@ -25,12 +28,12 @@ export function fieldsIn(text: string): readonly Field[] {
   return /^[\w.%[\]-]+=\S*$/.test(start) ? [...new URLSearchParams(start)] : [['', start]];
 }
 
-/** Such as `amount=10, status=paid`. A value without a name is private if the label or any value before it names a secret. */
+/** Such as `amount=10, status=paid`. A value with a vague name, or none, is private if the label or any value before it names a secret. */
 export function shownValues(label: string, fields: readonly Field[]): string {
   const shown: string[] = [];
   let isAfterPrivateWord = PRIVATE_NAME.test(label);
   for (const [name, value] of fields) {
-    const isPrivate = /[a-z]/i.test(name) ? PRIVATE_NAME.test(name) : isAfterPrivateWord;
+    const isPrivate = PRIVATE_NAME.test(name) || (VAGUE_NAME.test(name) && isAfterPrivateWord);
     const isTelling = /^(?:-?\d|true$|false$)/.test(value) || NAME_OF_STATE.test(name);
     const hasPlainName = /^(?:(?:[A-Za-z_]{1,24}|\d{1,2})(?:\.|$))*$/.test(name);
     if (!isPrivate && isTelling && hasPlainName && PLAIN_VALUE.test(value))

@@ -15,10 +15,16 @@ it.each([
   expect(shown('POST /pay', body)).toBe(values);
 });
 
+it('shows an amount beside a secret', () => {
+  expect(shown('POST /cards/authorize', '{"pin":1234,"amount":{"value":10}}')).toBe('amount.value=10');
+});
+
 it('shows no value that a name beside it calls a secret', () => {
-  const names = fc.constantFrom('password', 'user.pin', 'OTP', 'apiKey', 'token_type', 'verification');
+  const names = fc.constantFrom('password', 'user.pin', 'OTP', 'apiKey', 'token_type', 'verification', 'mfa', 'csc');
   const property = fc.property(names, fc.oneof(fc.nat().map(String), fc.lorem({ maxCount: 1 })), (name, secret) => {
     expect(shown('POST /pay', JSON.stringify({ [name]: secret }), `${name}=${secret}`)).toBe('');
+    expect(shown('POST /pay', JSON.stringify({ fields: [{ name, value: secret }] }))).toBe('');
+    expect(shown(`POST /${name}`, JSON.stringify({ args: [secret] }), `value=${secret}`)).toBe('');
     expect(shown('HSET user:?', name, secret)).toBe('');
     expect(shown(`SET ${name}:?`, secret)).toBe('');
   });
