@@ -5,10 +5,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { longOutageOf, usualOutageOf } from '../file/outages.ts';
 import type { Spec } from '../file/spec.ts';
+import type { Play } from './gap-search.ts';
 import type { Part } from './job.ts';
 import type { Run } from './run.ts';
-
-type Play = (part: Part) => Promise<Run | undefined>;
 
 /**
  * Runs the schedule, and runs it again with the long outage if that is called for. The replay of a stored failure also goes through

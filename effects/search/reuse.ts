@@ -11,6 +11,7 @@ import type { Row } from '../advice/rows.ts';
 import { type Action, databasesOf, isBroker, type Spec } from '../file/spec.ts';
 import { CLIENT } from '../history/events.ts';
 import { callOfPoint, edgeAt, parsePoint } from '../history/points.ts';
+import { doesNotWork } from './gap-search.ts';
 import type { Job, Part } from './job.ts';
 import { hasPassed, type Run } from './run.ts';
 
@@ -67,6 +68,13 @@ function controlFor(action: Action | undefined, { hasBackground, pollingTransact
 const whatFailedIn = ({ unjudged, harms: [first] }: Run): string =>
   unjudged ?? (first?.rule === 'EFFECT-WORKS' ? first.cause : `${first?.harm}`);
 
+/** A later order may rightly be refused, as when the stock is gone. Any other harm is one that no new start will show. */
+function warningsOfLaterOrder(control: Run | undefined): readonly string[] {
+  if (control === undefined || control.broken.length === 0 || doesNotWork(control)) return [];
+  const remedy = 'if it only cannot bear that its stores and providers are reset, give it "fresh": true';
+  return [`orders without faults failed once the system had served others (${remedy}): ${whatFailedIn(control)}`];
+}
+
 const asSecondOrder = (text: string): string => text.replaceAll('order-1', 'order-2');
 
 /** The run has passed, and the order after it has failed. */
@@ -107,7 +115,9 @@ export class Reuse {
     const mayReuse = !needsNewStart && !isFirstRace && this.credit > 0;
     if (this.credit > 0 && !this.controls.has(action)) {
       if (!job.isServing) await job.playFresh(control);
-      if (!hasPassed(await this.playControl(job, control, warnings))) this.credit--;
+      const laterOrder = await this.playControl(job, control, warnings);
+      if (!hasPassed(laterOrder)) this.credit--;
+      if (this.spec.isSystem) warnings.push(...warningsOfLaterOrder(laterOrder));
     } else if (mayReuse && !this.workingJobs.has(job)) await this.playControl(job, control, warnings);
 
     const isWorking = this.workingJobs.delete(job);

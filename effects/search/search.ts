@@ -6,6 +6,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DriverOptions } from '../../harness/search/driver.ts';
 import { type Injection, scheduleText } from '../../harness/search/faults.ts';
+import { type Shard, withFailuresOf } from '../../harness/search/shards.ts';
 import type { Node } from '../../harness/search/tree.ts';
 import { searchTree, type TreeOptions } from '../../harness/search/tree-search.ts';
 import { preciseTime } from '../../io/clock.ts';
@@ -222,10 +223,13 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
 }
 
 /** The result of all shards, from the runs in their journal. Nothing is run, so a schedule that no shard has is not judged. */
-export async function mergedEffects(plan: EffectsPlan, journal: Journal): Promise<EffectsResult> {
+export const mergedEffects = (plan: EffectsPlan, journal: Journal, shards: readonly Shard[]): Promise<EffectsResult> =>
+  recalledResult(plan, withFailuresOf(shards, journal));
+
+async function recalledResult(plan: EffectsPlan, journal: Journal): Promise<EffectsResult> {
   const play = async () => undefined;
   const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, play });
   const replay = replayOf(plan);
-  const replayed = replay && (await mergedEffects(replay, journalOfCorpus(journal)));
+  const replayed = replay && (await recalledResult(replay, journalOfCorpus(journal)));
   return resultOf(plan, await traced(tree, { journal }, play), null, undefined, replayed);
 }

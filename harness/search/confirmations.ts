@@ -4,7 +4,7 @@
  * Later schedules with a confirmed cause are only counted.
  */
 import type { FaultSchedule } from './faults.ts';
-import { isTimed, type Node, type Played } from './tree.ts';
+import { isReached, isTimed, type Node, type Played } from './tree.ts';
 
 export interface ConfirmationOptions<Run extends Played> {
   /** What is wrong in this run, each in words that are equal for one cause. By default, its labels. */
@@ -23,8 +23,8 @@ export interface Repeat<Run extends Played> extends Node<Run> {
   readonly plays: number;
 }
 
-/** The harness does not decide who wins a free race, so that gets so many chances to fail again. */
-const TRIES_OF_RACE = 3;
+/** The harness decides neither who wins a free race, nor whether a call comes again. Such a failure gets so many chances to repeat. */
+const MAX_TRIES = 3;
 
 /** `number` counts the careful plays of the schedule, from 1. */
 type Replay<Run extends Played> = (schedule: FaultSchedule, number: number) => Promise<Node<Run> | undefined>;
@@ -66,11 +66,11 @@ export class Confirmations<Run extends Played> {
 
   /** The careful play of a schedule that has failed. Undefined if the search was ended first. */
   async repeat(schedule: FaultSchedule): Promise<Repeat<Run> | undefined> {
-    const tries = schedule.some(isTimed) ? TRIES_OF_RACE : 1;
     for (let number = 1; ; number++) {
       const again = await this.replay(schedule, number);
       if (again === undefined) return undefined;
-      if (again.run.broken.length > 0 || number === tries) return { ...again, plays: 1 + number };
+      const isConclusive = again.run.broken.length > 0 || (isReached(again) && !schedule.some(isTimed));
+      if (isConclusive || number === MAX_TRIES) return { ...again, plays: 1 + number };
     }
   }
 

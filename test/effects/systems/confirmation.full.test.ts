@@ -1,11 +1,12 @@
 /** A search runs on one system, confirms each cause on one new start, and reports all that it has seen. */
 import { randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { EffectsOptions } from '../../../runs/library/effects.ts';
+import { type EffectsOptions, testEffects } from '../../../runs/library/effects.ts';
 import { NOTICES } from '../../../runs/notices.ts';
-import { failedIn, flat, reasonIn, tester } from '../tested.ts';
+import { folder as commandFolder } from '../../bin/folder.ts';
+import { failedIn, flat, reasonIn, script, tester } from '../tested.ts';
 import { repaired, shopAndWallet } from './systems.ts';
 
 const { tested, written, folder } = tester();
@@ -49,6 +50,25 @@ describe('a failure that does not repeat is a warning', () => {
     expect([exitCode, starts], text).toEqual([0, 1]);
     expect(text).toMatch(/Warning an order without faults failed once.*sum money/);
   });
+});
+
+test('harm that is done to every order but the first is a warning', async () => {
+  const { exitCode, text } = await searched({ FIXED: '1', BOOKS_ONCE: '1' }, { only: 'reply-lost' });
+  expect(exitCode, text).toBe(0);
+  expect(text).toMatch(/Warning orders without faults failed once the system had served others.*sum money/);
+});
+
+test.each([1, 2])('a failure that only shard %d has seen and confirmed fails the merge', async (unlucky) => {
+  const { path, finality, remove } = commandFolder();
+  onTestFinished(remove);
+  const file = written(script(`if [ -e ${path}/unlucky ]; then curl -sf -d order={order} $BANK_URL/charges; fi`));
+  const runShard = (index: number) =>
+    testEffects(file, { depth: 1, jobs: 1, yesSandbox: true, shard: `${index}/2`, events: `${path}/${index}.ndjson` });
+  await runShard(3 - unlucky);
+  writeFileSync(`${path}/unlucky`, '');
+  await runShard(unlucky);
+  const { code, out, err } = finality(['runs', 'merge', '1.ndjson', '2.ndjson']);
+  expect([code, out + err]).toEqual([1, expect.stringContaining('charge took effect twice')]);
 });
 
 test('an interruption reports the failure that was being confirmed', async () => {

@@ -210,6 +210,15 @@ describe('a failure', () => {
     expect((await withOneFault('overlap', () => verdicts.shift())).failures[0]?.reproduced).toEqual([2, 3]);
   });
 
+  it('is not excused by a confirmation that has missed its fault', async () => {
+    const subject: Subject = { calls: 1, bug: [[0, 'refused']] };
+    let confirmations = 0;
+    const play = async (schedule: FaultSchedule, _: unknown, purpose: Purpose) =>
+      run(subject, purpose === 'confirm' && ++confirmations === 1 ? [] : schedule);
+    const result = await search(subject, { depth: 1, play });
+    expect(result).toMatchObject({ failures: [{ reproduced: [2, 3] }], unrepeated: [] });
+  });
+
   it('that cannot be played again stays unconfirmed', async () => {
     const result = await withOneFault('refused', (purpose) => purpose === 'search' || undefined);
     expect(result).toMatchObject({ failures: [], unrepeated: [], unconfirmed: [{ label: 'BUG' }] });
