@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { killStrays } from '../io/launch/process.ts';
 import { removeUnlessMounted } from '../io/mounts.ts';
+import { realProcess } from '../io/real-process.ts';
 import { systemReason } from './files.ts';
 import { badInput } from './input-error.ts';
 import { notice } from './notices.ts';
@@ -23,7 +24,7 @@ export class Scratch {
 
   constructor() {
     /** For a process that ends before its run does: a second Ctrl-C, or an error that nothing caught. */
-    process.once('exit', this.end);
+    realProcess.once('exit', this.end);
   }
 
   /** A new one, and empty. */
@@ -32,7 +33,7 @@ export class Scratch {
   }
 
   readonly end = (): void => {
-    process.removeListener('exit', this.end);
+    realProcess.removeListener('exit', this.end);
     killStrays(this.path);
     const mountPoint = removeUnlessMounted(this.path);
     if (mountPoint !== undefined)

@@ -15,6 +15,7 @@ import { type FaultSchedule, scheduleText } from '../../harness/search/faults.ts
 import type { Purpose } from '../../harness/search/tree-search.ts';
 import { within } from '../../io/clock.ts';
 import { killStrays } from '../../io/launch/process.ts';
+import { realProcess } from '../../io/real-process.ts';
 import { Slots } from '../../kit/slots.ts';
 import { Followers } from '../clock/followers.ts';
 import { RESTLESS } from '../clock/scheduler.ts';
@@ -92,7 +93,7 @@ export class EffectsPlayer {
     this.reuse = mayReuse && isReused(spec) ? new Reuse(spec) : undefined;
     this.sqlite = options.watchesSqlite === true ? new SqliteSupport() : undefined;
     /** This cleans up if the harness exits before `close` is called. */
-    process.once('exit', this.removeAll);
+    realProcess.once('exit', this.removeAll);
   }
 
   /**
@@ -147,7 +148,7 @@ export class EffectsPlayer {
     await within(this.installed.close(), stallMs);
     for (const followers of this.clocks) followers.close();
     await Promise.all(this.sites.map((site) => site.close()));
-    process.removeListener('exit', this.removeAll);
+    realProcess.removeListener('exit', this.removeAll);
     this.removeAll();
   }
 
