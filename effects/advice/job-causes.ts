@@ -24,6 +24,6 @@ export const JOBS = {
   },
   'job/never-begun': {
     cause: 'no fault was injected, and the worker made no call for a job while the harness waited',
-    fix: 'check that "worker" reads the queue that the request fills. If it polls only after the horizon, lengthen that: by "clock", or in real time by "limits": { "repairMs": … }',
+    fix: 'check that the worker reads the queue that the request fills. If it polls only after the horizon, lengthen that: by "clock", or in real time by "limits": { "repairMs": … }',
   },
 } as const;

@@ -11,7 +11,7 @@ const PLAIN_VALUE = /^(?:-?\d{1,7}(?:\.\d{1,4})?|[a-z][a-z_.-]{0,19}|[A-Z][A-Z_]
 /** A word may be a password, so it is shown only under one of these names. */
 const NAME_OF_STATE = /(?:state|status|type|kind|action|op|operation|event|command|step|result|outcome|currency)$/i;
 const PRIVATE_NAME =
-  /auth|token|secret|pass|pw|cred|session|pin(?!g)|otp|mfa|cv[cvn]|csc|card|code|key|verif|reset|ssn/i;
+  /auth|token|secret|pass|pw|cred(?!it)|session|pin(?!g)|otp|mfa|cv[cvn]|csc|card|code|key|verif|reset|ssn/i;
 /** Such a name says nothing of its value, as in `args.0`, or in a list of names and values. */
 const VAGUE_NAME = /^(?:(?:value|data|payload|args|params|\d+)(?:\.|$))*$|\d\.value$/i;
 /** A retry may have a new key, a new time, and the number of its attempt. */

@@ -103,7 +103,7 @@ function remedyFor(writers: readonly Writer[]): string {
     return `the idle program repeats that statement, so no schedule can name it; ${asAction}, or accept it by "ignore"`;
   if (writers.every(({ isOfRecover }) => isOfRecover))
     return `only "recover" sends that, and it gets no faults; ${asAction}, or accept it by "without"`;
-  return `it came after the harness had stopped injecting faults; name the "worker", or give the request its "pending" answer. If a timer does it, ${asAction}`;
+  return `it came after the harness had stopped injecting faults; add the worker to the file, or give the request its "pending" answer. If a timer does it, ${asAction}`;
 }
 
 /** The verdict on a case whose situation never arose. Undefined if it arose in some run, or if the rule needs none. */

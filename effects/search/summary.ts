@@ -239,7 +239,7 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
     ...ofChecker,
     ...(recording.warnings ?? []),
     ...(hasSparedWrites(context, recording)
-      ? ['writes after the last answer got no faults: they get them only beside a "worker" or a change at a provider']
+      ? ['writes after the last answer got no faults: they get them only beside a worker or a change at a provider']
       : []),
     ...[...provider.lapsed].map((effect) => `a hold of ${effect} ended only because it expired at its provider`),
     ...[...context.path.outlasted].map(

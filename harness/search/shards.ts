@@ -8,12 +8,21 @@ export interface Shard {
 
 const hasFailed = (value: unknown): boolean => (playedSchema.safeParse(value).data?.broken.length ?? 0) > 0;
 
-/** The journal of all shards, in which a run that has failed outranks the same play of a luckier shard. */
+const scheduleOf = (key: string): string => key.replace(/^play \w+ of /, '');
+
+/**
+ * The journal of all shards, in which a run that has failed outranks the same play of a luckier shard. So do the other plays of its
+ * schedule in its shard, since they have led to it.
+ */
 export function withFailuresOf(shards: readonly Shard[], journal: Journal): Journal {
-  const failing = shards.flatMap(({ units }) => units).filter(({ value }) => hasFailed(value));
-  const failures = new Map(failing.map(({ key, value }) => [key, value]));
+  const ofFailedSchedules = shards.flatMap(({ units }) => {
+    const failed = new Set(units.filter(({ value }) => hasFailed(value)).map(({ key }) => scheduleOf(key)));
+    return units.filter(({ key }) => failed.has(scheduleOf(key)));
+  });
+  const failing = ofFailedSchedules.filter(({ value }) => hasFailed(value));
+  const outranking = new Map([...ofFailedSchedules, ...failing].map(({ key, value }) => [key, value]));
   return {
-    recalled: (key) => failures.get(key) ?? journal.recalled(key),
+    recalled: (key) => outranking.get(key) ?? journal.recalled(key),
     keep: (key, value) => journal.keep(key, value),
   };
 }

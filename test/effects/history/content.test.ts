@@ -8,6 +8,7 @@ const shown = (label: string, ...parts: string[]) => shownValues(label, parts.fl
 
 it.each([
   ['{"amount":10.5,"order":{"status":"paid","note":"hunter"},"at":1798761600}', 'amount=10.5, order.status=paid'],
+  ['credit=90&credit_card=1234', 'credit=90'],
   ['items=0&cvc=123&number=4242424242424242', 'items=0'],
   ['[[7],{"ok":false}]', '0.0=7, 1.ok=false'],
   ['\x80\x04hunter', ''],
