@@ -1,7 +1,14 @@
 import { expect, test } from 'vitest';
 import { withFailuresOf } from '../../../harness/search/shards.ts';
 
-const run = (struck: number[], broken: string[]) => ({ points: [], struck, broken, unjudged: null, ending: '' });
+const run = (struck: number[], broken: string[]) => ({
+  points: [],
+  struck,
+  broken,
+  unjudged: null,
+  ending: '',
+  history: '',
+});
 
 test('a merge follows the shard that has met a failure at its second try to reach the fault', () => {
   const [missed, failed, passed] = [run([], []), run([0], ['double']), run([0], [])];
