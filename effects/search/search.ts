@@ -108,7 +108,7 @@ class Progress {
   readonly isEnough = (): boolean => {
     const { budgetMs = Infinity, maxFailures = Infinity } = this.options;
     if (this.failedCases.size >= maxFailures) this.stop ??= { why: 'enough failures were found', isBudget: false };
-    const isLate = this.hasFailure && preciseTime() - this.began > SHARE_OF_SEARCH * budgetMs;
+    const isLate = preciseTime() - this.began > (this.hasFailure ? SHARE_OF_SEARCH : 1) * budgetMs;
     if (isLate) this.stop ??= { why: BUDGET_USED_UP, isBudget: true };
     return this.stop !== null;
   };
