@@ -11,7 +11,7 @@ import { RUNS } from '../store/run-folders.ts';
 import { VERSION } from '../version.ts';
 import { withImported } from './imported-files.ts';
 import { isOurs } from './own-files.ts';
-import { repositoryRoot } from './repository.ts';
+import { checkoutRoot } from './repository.ts';
 import { isBelow, isFolder, nameOfFile } from './target-files.ts';
 
 interface OptionsWithFiles {
@@ -55,7 +55,7 @@ function placesOf(record: string, header: RunRecord['header']): readonly string[
   const folder = dirname(resolve(record));
   return [
     ...(folder.endsWith(join(sep, RUNS)) ? [dirname(dirname(folder))] : []),
-    ...(header.folder === undefined ? [] : [join(repositoryRoot() ?? '', header.folder)]),
+    ...(header.folder === undefined ? [] : [join(checkoutRoot(), header.folder)]),
     '',
   ];
 }
@@ -67,7 +67,7 @@ export const inputsOf = (record: string, { header }: RunRecord): readonly string
 /** The paths for which `since` answers: where it finds each file, and where that file would lie if its folder had not moved. */
 export function comparedPaths(record: string, { header }: RunRecord): ReadonlySet<string> {
   const places = placesOf(record, header);
-  const origin = resolve(repositoryRoot() ?? '', header.folder ?? '');
+  const origin = resolve(checkoutRoot(), header.folder ?? '');
   return new Set(
     header.files.flatMap(({ path }) => {
       const found = places.map((place) => resolve(place, path)).find(existsSync);
@@ -111,7 +111,7 @@ export function otherFilesOf({ header }: RunRecord, policyFolder: string): Other
   };
   return {
     here: differingIn('', policyFolder),
-    inFolder: differingIn(join(repositoryRoot() ?? '', header.folder ?? '')),
+    inFolder: differingIn(join(checkoutRoot(), header.folder ?? '')),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Where this process works in its repository: the same text in every clone, so it tells the services of a monorepo apart on any machine. */
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 
 /** Undefined outside of a repository. */
@@ -10,9 +10,23 @@ export function repositoryRoot(here = process.cwd()): string | undefined {
   return above === here ? undefined : repositoryRoot(above);
 }
 
-/** Undefined at the root as well: a record says where it ran only if that is a folder of its own. */
+/** The folder into which GitHub or GitLab has put the project. */
+export function workspaceOfJob(): string | undefined {
+  const { GITHUB_WORKSPACE, CI_PROJECT_DIR } = process.env;
+  const named = GITHUB_WORKSPACE || CI_PROJECT_DIR || '';
+  return existsSync(named) ? realpathSync(named) : undefined;
+}
+
+/** Where the folder of a record is counted from. A job may have the files of a repository without its `.git`. */
+export function checkoutRoot(here = process.cwd()): string {
+  const workspace = workspaceOfJob();
+  const isInWorkspace = workspace !== undefined && here.startsWith(join(workspace, sep));
+  return repositoryRoot(here) ?? (isInWorkspace ? workspace : here);
+}
+
+/** Undefined at the root: a record says where it ran only if that is a folder of its own. */
 export function folderInRepository(here = process.cwd()): string | undefined {
-  const inside = relative(repositoryRoot(here) ?? here, here);
+  const inside = relative(checkoutRoot(here), here);
   return inside === '' ? undefined : inside.split(sep).join('/');
 }
 

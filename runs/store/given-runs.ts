@@ -19,7 +19,7 @@ import type { Code } from '../../reports/run/identity.ts';
 import { namesIn } from '../files.ts';
 import { comparedPaths, otherFilesOf, since } from '../fingerprints/asked-files.ts';
 import { isOurs } from '../fingerprints/own-files.ts';
-import { folderInRepository, isTracked, repositoryRoot } from '../fingerprints/repository.ts';
+import { checkoutRoot, folderInRepository, isTracked, repositoryRoot } from '../fingerprints/repository.ts';
 import { isBelow } from '../fingerprints/target-files.ts';
 import { changesBetween, codeAt } from '../fingerprints/work-tree.ts';
 import { jsonFrom } from '../inputs/documents.ts';
@@ -138,7 +138,7 @@ export class GivenRuns {
 function isExcusedInItsFolder(run: GivenRun, others: readonly GivenRun[], today: string): boolean {
   const { folder } = run.record.header;
   if (folder === folderInRepository()) return false;
-  const place = join(repositoryRoot() ?? '', folder ?? '');
+  const place = join(checkoutRoot(), folder ?? '');
   return namesIn(place)
     .map((name) => join(place, name))
     .filter((path) => isOurs(path))

@@ -4,32 +4,19 @@
  * - into `.finality/pending` at the root, which containers share and artifacts carry to a later job;
  * - into the folder for temporary files, which outlasts a `rm -rf .finality` between the test and the gate.
  */
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, parse, relative } from 'node:path';
 import { attempt } from '../../io/launch/tree.ts';
 import { namesIn, writeWhole } from '../files.ts';
-import { repositoryRoot } from '../fingerprints/repository.ts';
+import { repositoryRoot, workspaceOfJob } from '../fingerprints/repository.ts';
 import { currentJob } from './job.ts';
 import { EVENTS, PENDING, PENDING_OF_THIS_USER, storesIn } from './run-folders.ts';
 
 const LINK = '.link';
 
 /** Undefined if nothing says which folders belong to the project. */
-function workspace(): string | undefined {
-  const { GITHUB_WORKSPACE, CI_PROJECT_DIR } = process.env;
-  const named = GITHUB_WORKSPACE || CI_PROJECT_DIR || '';
-  return existsSync(named) ? realpathSync(named) : repositoryRoot();
-}
+const workspace = (): string | undefined => workspaceOfJob() ?? repositoryRoot();
 
 /** It mirrors the path of the workspace, so a gate also finds the failures of submodules. Tests without one share a folder. */
 function spareFolder(root: string | undefined): string {

@@ -42,6 +42,8 @@ const WITHOUT_GIT = [
   'package_of_several_files',
   'left_in_a_subfolder',
   'left_beside_the_gate',
+  'left_to_a_later_stage',
+  'left_unfinished_to_a_later_stage',
   'tested_file_is_deleted_in_the_job',
   'program_after_a_migration',
 ];
