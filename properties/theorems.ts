@@ -12,7 +12,11 @@ export interface Theorem {
 }
 
 export const COMPOSITE_THEOREMS = {
-  atomicity: { name: 'Theorem 1', statement: 'no child posts while another has lost its reservation', property: 'T1' },
+  atomicity: {
+    name: 'Theorem 1',
+    statement: 'no required child posts while another has lost its reservation',
+    property: 'T1',
+  },
   atomicityDespiteLies: {
     name: 'Theorem 1, dishonest coordinator',
     statement: 'the same holds whatever the coordinator sends or writes',
@@ -21,10 +25,14 @@ export const COMPOSITE_THEOREMS = {
   },
   noSplit: {
     name: 'No split',
-    statement: 'once a child has posted, every other one can still post',
+    statement: 'once a required child has posted, every other one can still post',
     property: 'NoSplit',
   },
-  closure: { name: 'Closure', statement: 'once the faults end, either all children post or none does', property: 'T2' },
+  closure: {
+    name: 'Closure',
+    statement: 'once the faults end, either all required children post or none does',
+    property: 'T2',
+  },
   noReleaseOnTimeout: {
     name: 'No release on a timeout',
     statement: 'a timer only asks the log, and the answer decides',
@@ -35,7 +43,7 @@ export const COMPOSITE_THEOREMS = {
 export const TASK_THEOREMS = {
   budgetIsKept: {
     name: 'The delegation gate',
-    statement: 'a canceled task keeps its budget until it is compensated or written off',
+    statement: 'a canceled task keeps its budget until a signed acknowledgment or a write-off',
     property: 'GATE-RELEASE',
   },
   noBudgetOnTimeout: {

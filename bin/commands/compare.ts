@@ -178,7 +178,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
       show,
       pause: setImmediate,
       idle: (text) => note(`note: ${text}`),
-      progress: (done, of) => show(`other rules: ${done} of ${of} searches`),
+      progress: (done, of) => show(`Checking the other rules in both drafts: ${done} of ${of} searches`),
       onAnswer: (answer) => say(claimLine(answer, theorems, paint())),
       onClaims: (answered) =>
         options.json !== true && print([...claimRunLines(answered, theorems, paint()), '', ''].join('\n')),

@@ -136,11 +136,14 @@ function gate(given: GivenRuns, options: GateOptions): number {
 function refuseUnfinished(runs: readonly NamedRecord[]): void {
   const unfinished = runs.filter(({ record: { end } }) => end === null || end.conclusion === 'part');
   if (unfinished.length === 0) return;
-  const reason = 'never ended, or is one shard: no policy can be made from it';
-  throw new InputError(
-    '',
-    unfinished.map(({ path }) => ({ pointer: '', reason: `${path} ${reason}`, remedy: '' })),
-  );
+  const problems = unfinished.map(({ path, record: { end } }) => {
+    const [state, remedy] =
+      end === null
+        ? ['was killed, or is of a suite that was filtered', 'remove that file, and run the whole test']
+        : ['is one shard', 'write the policy from the record that "finality runs merge" makes of all shards'];
+    return { pointer: '', reason: `${path} ${state}, so no policy can be made from it`, remedy };
+  });
+  throw new InputError('', problems);
 }
 
 function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {

@@ -27,6 +27,6 @@ export function initModule(file = 'hooks.ts'): void {
     throw badInput(`${file} and its test cannot be written: ${systemReason(error)}`);
   }
   print(
-    `${file} is written, beside ${testFile}. Next:\n  npm install libsql\n  npm install --save-dev vitest\n  npx vitest run`,
+    `${file} is written, beside ${testFile}. Install what your project lacks, and run the test:\n  npm install libsql\n  npm install --save-dev vitest@4\n  npx vitest run`,
   );
 }

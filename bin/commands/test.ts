@@ -67,7 +67,7 @@ export function testCommand(): Command {
     )
     .option('--seed <text>', `the same seed gives the same schedules (default: ${SEARCH_DEFAULTS.seed})`)
     .option('--search-only', 'leave out the named cases')
-    .option('--schedule <file>', 'run only this schedule, which an earlier run kept')
+    .option('--schedule <file>', 'run only this schedule, which an earlier run kept; test effects also takes a folder')
     .option('--corpus <folder>', 'first run the schedules in this folder, in which the target failed before')
     .option('--max-failures <n>', `stop after so many kinds of failure (default: ${SEARCH_DEFAULTS.mostFailures})`)
     .option('--time-budget <time>', 'search until this time is over, for example 90s or 10m; --runs still limits')

@@ -34,7 +34,7 @@ function repeatedText(checks: readonly string[]): string {
 
 const SENTENCES: Readonly<Record<Decision['answer'], string>> = {
   yes: 'yes: everything that the policy asks for was seen, and holds',
-  no: 'no',
+  no: 'no: the rows that begin with "no" say why. "finality report" shows a failure with its steps',
   missing: 'no: evidence is missing. The table says of each run why it does not count, and what to do',
 };
 

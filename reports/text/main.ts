@@ -64,7 +64,7 @@ function story({ campaign, mutants, fastCheck, proofs = [], defect }: MainResult
     ),
     ...say(
       'assumed',
-      'The coordinator is honest, the log keeps its first decision, and no provider ends a reservation by itself. Closure also needs children that can post (A4), retries (A5), a log that each party reaches again (A6), and that some child prepares or a coordinator decides (A7, which the draft lacks).',
+      'There is one honest coordinator. The log keeps its first decision, and each access to it is atomic. Parties crash only between steps, no message is forged, and no provider ends a reservation by itself. Closure also needs children that can post (A4), retries (A5), a log that each party reaches again (A6), and that some child prepares or a coordinator decides (A7, which the draft lacks).',
     ),
     ...defectLines(defect, paint),
     '',

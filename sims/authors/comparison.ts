@@ -49,7 +49,7 @@ export async function compareInStages(stages: Stages, options: ComparisonOptions
   const compared = options.stop() ? undefined : await stages.properties(claims);
   const result = withClaims(compared ?? { ...stages.about, settings: [], properties: [], schedules: [] }, claims);
   if (stages.provables === undefined || !options.comparesProofs) return result;
-  options.show?.('proofs');
+  options.show?.('Comparing the proofs');
   const lostProofs = await lostProofsOf(result, stages.provables, options);
   return options.stop() ? result : { ...result, lostProofs };
 }

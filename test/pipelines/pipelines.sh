@@ -102,6 +102,7 @@ left_by_a_container_that_mounts_one_folder() { before; gated; mkdir b "$LOGS/tmp
 left_where_another_user_owns_the_store() { known; gated; mkdir .finality; chmod 777 .; wants 0 - unprivileged node "$FINALITY_COMMAND" test sink "$S" $ONE; wants 1 CEF-TIM-06 gate latest; wants 0 yes gate latest --baseline b.json; }
 # A suite that was filtered leaves only the first line of its record.
 left_unfinished_to_a_later_stage() { before; gated; fails_in b; sed -i '2,$d' .finality/pending/*; touch coverage.xml; export CI_JOB_ID=2; tests; wants 2 'did not pass|no end' gates; }
+policy_of_a_filtered_suite() { sink; tests; sed -i '2,$d' $RUNS; wants 65 'remove that file, and run the whole test' finality gate $RUNS --write-policy p.json; }
 left_unfinished_beside_a_baseline() { git init -q .; before; gated; fails_in b; sed -i '2,$d' .finality/pending/*; rm -rf "$TMPDIR"/finality-pending-*
   echo '{ "format": "composite-finality/baseline", "version": 1, "accepted": [] }' > b/b.json; tests; wants 2 'no end' gates; }
 not_left_without_a_repository_and_a_job() { rm -rf .git; sink; breaks; FINALITY_GATED=true wants 1 'by itself.*FINALITY_JOB' finality test sink "$S" $ONE; }

@@ -83,7 +83,7 @@ class Answering {
     const asked = this.open().filter(({ property }) => search.checks(property));
     await this.options.pause?.();
     if (asked.length === 0 || this.options.stop()) return;
-    this.options.show?.(`claims: ${search.name}`);
+    this.options.show?.(`Checking the claims (${search.name})`);
     const { violations, exercised, unfinished } = await search.run(
       CHANGED,
       asked.map(({ property }) => property),
@@ -123,7 +123,7 @@ class Answering {
     const { proof } = this.plan;
     const open = this.open();
     if (proof === undefined || open.length === 0) return;
-    this.options.show?.('claims: proofs');
+    this.options.show?.('Proving the claims');
     const proofs = await proofsOf(
       proof.provable,
       open.map(({ property }) => property),
