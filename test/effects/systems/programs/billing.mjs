@@ -17,8 +17,9 @@ serve({
     void (await pool.query('insert into usage values ($1, false) on conflict do nothing', [id])),
 });
 
-if (hostname().endsWith('-2')) await sleep(60_000);
+// A round that is late does not shift the next, or one long step of the clock would make the replicas race without a fault.
+const offsetMs = hostname().endsWith('-2') ? 60_000 : 0;
 for (;;) {
-  await sleep(120_000);
+  await sleep(120_000 - ((performance.now() + offsetMs) % 120_000));
   for (const { id } of (await pool.query('select id from usage where not billed')).rows) await bill(id);
 }
