@@ -26,7 +26,7 @@ import type { Spec } from '../file/spec.ts';
 import { parsePoint } from '../history/points.ts';
 import { removeFolder, startJanitor } from '../sandbox/janitor.ts';
 import { Site } from '../sandbox/site.ts';
-import { type Play, playAtItsGaps } from './gap-search.ts';
+import { doesNotWork, type Play, playAtItsGaps } from './gap-search.ts';
 import { InstalledServers } from './installed.ts';
 import { Job, type JobOptions, type Part } from './job.ts';
 import { confirmShortestJump, hasOpenJump, searchJumps } from './jumps.ts';
@@ -62,6 +62,14 @@ export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly supervisor?: JobOptions['supervisor'];
 }
 
+/** A run that has failed, and what it was made of. */
+interface Suspect {
+  readonly part: Part;
+  readonly run: Run;
+}
+
+const hasPassedUnderClock = (run: Run): boolean => run.time !== undefined && hasPassed(run);
+
 export class EffectsPlayer {
   private readonly options: PlayerOptions;
   private readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-')));
@@ -78,7 +86,9 @@ export class EffectsPlayer {
   /** With `--power-loss`: the files whose loss has caused a failure. */
   private readonly culprits = new Set<string>();
   /** For each schedule that has failed, which of its runs did. */
-  private readonly suspects = new Map<string, { readonly part: Part; readonly run: Run }>();
+  private readonly suspects = new Map<string, Suspect>();
+  /** The root is made of a run for each action and gap. If it has failed, this one is repeated first. */
+  private suspectOfRoot: Suspect | undefined;
   /** Why the clock is not used, as far as the options, the file or the run without faults have shown that. */
   private knownWhyRealTime: string | undefined;
   private readonly processor = { isAlwaysBusy: false };
@@ -154,26 +164,37 @@ export class EffectsPlayer {
 
   private async playWithoutFaults(options: Partial<Part>, purpose: Purpose): Promise<Run | undefined> {
     const { spec, jobs = 1 } = this.options;
-    let hasFailed = false;
+    const failed: Suspect[] = [];
     const playIn = (grain: Grain) => {
       const playRootBy = (play: Play) => playRoot(spec, jobs, play);
       const play: Play = async (part) => {
         const run = await this.playOnJob({ ...part, ...options, grain }, grain === 'exact');
-        hasFailed ||= run?.time !== undefined && run.broken.length > 0;
+        if (run?.time !== undefined && run.broken.length > 0) failed.push({ part, run });
         return run;
       };
       return this.sqlite?.root(playRootBy, play) ?? playRootBy(play);
     };
     if (purpose !== 'confirm') {
       const root = await playIn('coarse');
+      const part = failed.find(({ run }) => run.harms === root?.harms)?.part;
+      /** A request counts as refused only if it is at every gap, so one run cannot confirm that. */
+      if (root !== undefined && part !== undefined && !doesNotWork(root)) this.suspectOfRoot = { part, run: root };
       /** A failure for which a name in the file is blamed needs its confirmation too, and the search will not ask for it. */
-      if (!hasFailed || root?.blame !== 'adapter') return root;
+      if (failed.length === 0 || root?.blame !== 'adapter') return root;
     }
-    const exact = await playIn('exact');
-    if (exact?.time === undefined || !hasPassed(exact)) return exact;
+    const suspect = purpose === 'confirm' && options.isRealTime !== true ? this.suspectOfRoot : undefined;
+    const again = await (suspect === undefined ? playIn('exact') : this.confirm({ ...suspect.part, ...options }));
+    if (again === undefined) return undefined;
+    if (suspect !== undefined && isDeepStrictEqual(again.broken, suspect.run.broken)) {
+      const { names, sqlite } = suspect.run;
+      return { ...again, names, ...(sqlite && { sqlite }) };
+    }
+
     /** Either chance or the coarse steps have made it fail. Those are given up only if they do so again. */
-    const coarse = await playIn('coarse');
-    return hasPassed(coarse) ? coarse : { ...exact, grain: 'exact' };
+    const coarse = hasPassedUnderClock(again) ? await playIn('coarse') : undefined;
+    if (hasPassed(coarse)) return coarse;
+    const exact = suspect === undefined ? again : await playIn('exact');
+    return exact !== undefined && hasPassedUnderClock(exact) ? { ...exact, grain: 'exact' } : exact;
   }
 
   /** A confirmation begins with the run that has failed. The other runs of the schedule follow only if that does not fail again. */

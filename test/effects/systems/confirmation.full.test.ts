@@ -26,6 +26,14 @@ test('one bug in two schedules costs one further start', async () => {
   expect(money?.finding).toMatchObject({ schedules: 2, reproduced: [2, 2] });
 });
 
+test('a bug without faults costs one further start, however many actions there are', async () => {
+  const STARTS = join(folder, randomUUID());
+  const file = shopAndWallet('retries', { env: { STARTS } });
+  const actions = { ...file.actions, debit: { at: 'wallet', call: 'POST /debit/{order}' } };
+  const { result, text } = await tested({ ...file, actions }, { jobs: 1 });
+  expect([failedIn(result), readFileSync(STARTS).length], text).toEqual([[MONEY], 3]);
+});
+
 test.each([
   ['its text', ''],
   ['its digest', '1'],
