@@ -48,12 +48,16 @@ const HOOKS = {
 async function answer(hook, key) {
   const db = await connected();
   const isInTransaction = FAULT !== (hook === 'post' ? 'two-steps' : 'unlocked');
-  if (isInTransaction) await db.rows('begin');
-  if (isInTransaction) await db.rows('select id from turn for update');
-  const outcome = await HOOKS[hook](db, key);
-  if (isInTransaction) await db.rows('commit');
-  await db.end();
-  return outcome;
+  try {
+    if (isInTransaction) await db.rows('begin');
+    if (isInTransaction) await db.rows('select id from turn for update');
+    const outcome = await HOOKS[hook](db, key);
+    if (isInTransaction) await db.rows('commit');
+    return outcome;
+  } finally {
+    /** After an error, MySQL keeps the transaction open, and its lock with it. */
+    await db.end();
+  }
 }
 
 if (process.argv[2] === 'setup') {
