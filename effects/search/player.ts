@@ -163,26 +163,36 @@ export class EffectsPlayer {
   }
 
   private async playWithoutFaults(options: Partial<Part>, purpose: Purpose): Promise<Run | undefined> {
-    const { spec, jobs = 1 } = this.options;
+    if (purpose === 'confirm')
+      return this.confirmRoot(options, options.isRealTime === true ? undefined : this.suspectOfRoot);
+
     const failed: Suspect[] = [];
-    const playIn = (grain: Grain) => {
-      const playRootBy = (play: Play) => playRoot(spec, jobs, play);
-      const play: Play = async (part) => {
-        const run = await this.playOnJob({ ...part, ...options, grain }, grain === 'exact');
-        if (run?.time !== undefined && run.broken.length > 0) failed.push({ part, run });
-        return run;
-      };
-      return this.sqlite?.root(playRootBy, play) ?? playRootBy(play);
+    const root = await this.playRootIn('coarse', options, (suspect) => failed.push(suspect));
+    const part = failed.find(({ run }) => run.harms === root?.harms)?.part;
+    /** A request counts as refused only if it is at every gap, so one run cannot confirm that. */
+    if (root !== undefined && part !== undefined && !doesNotWork(root)) this.suspectOfRoot = { part, run: root };
+    /** A failure for which a name in the file is blamed needs its confirmation too, and the search will not ask for it. */
+    return failed.length > 0 && root?.blame === 'adapter' ? this.confirmRoot(options) : root;
+  }
+
+  private playRootIn(
+    grain: Grain,
+    options: Partial<Part>,
+    onFailureUnderClock?: (suspect: Suspect) => void,
+  ): Promise<Run | undefined> {
+    const { spec, jobs = 1 } = this.options;
+    const playRootBy = (play: Play) => playRoot(spec, jobs, play);
+    const play: Play = async (part) => {
+      const run = await this.playOnJob({ ...part, ...options, grain }, grain === 'exact');
+      if (run?.time !== undefined && run.broken.length > 0) onFailureUnderClock?.({ part, run });
+      return run;
     };
-    if (purpose !== 'confirm') {
-      const root = await playIn('coarse');
-      const part = failed.find(({ run }) => run.harms === root?.harms)?.part;
-      /** A request counts as refused only if it is at every gap, so one run cannot confirm that. */
-      if (root !== undefined && part !== undefined && !doesNotWork(root)) this.suspectOfRoot = { part, run: root };
-      /** A failure for which a name in the file is blamed needs its confirmation too, and the search will not ask for it. */
-      if (failed.length === 0 || root?.blame !== 'adapter') return root;
-    }
-    const suspect = purpose === 'confirm' && options.isRealTime !== true ? this.suspectOfRoot : undefined;
+    return this.sqlite?.root(playRootBy, play) ?? playRootBy(play);
+  }
+
+  /** Repeats the run that has failed, if it is known, and otherwise all runs without faults in exact steps. */
+  private async confirmRoot(options: Partial<Part>, suspect?: Suspect): Promise<Run | undefined> {
+    const playIn = (grain: Grain) => this.playRootIn(grain, options);
     const again = await (suspect === undefined ? playIn('exact') : this.confirm({ ...suspect.part, ...options }));
     if (again === undefined) return undefined;
     if (suspect !== undefined && isDeepStrictEqual(again.broken, suspect.run.broken)) {
