@@ -1,4 +1,5 @@
 /** `finality gate RUN… --policy FILE`: whether what was run is enough and holds, with every reason. */
+import { existsSync } from 'node:fs';
 import { Command } from 'commander';
 import {
   baselineSchema,
@@ -15,7 +16,9 @@ import {
   updated,
 } from '../../reports/index.ts';
 import { withBugs } from '../../reports/policy/known-bugs.ts';
+import type { Policy } from '../../reports/policy/policy.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
+import { STDIN } from '../../runs/files.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
 import { jsonFrom } from '../../runs/inputs/documents.ts';
 import { GivenRuns } from '../../runs/store/given-runs.ts';
@@ -112,11 +115,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
     );
     return 0;
   }
-  if (options.policy === undefined)
-    throw usageError(
-      'the CI gate needs --policy, because only a policy shows what did not run; --write-policy FILE makes one from these runs',
-    );
-  const policy = jsonFrom(options.policy, policySchema);
+  const policy = policyFrom(options.policy);
   const baseline = baselineFrom(
     options,
     runs.filter((run) => standingOf(run, job).kind !== 'outdated' && run.otherRelease === undefined),
@@ -144,6 +143,15 @@ function refuseUnfinished(runs: readonly NamedRecord[]): void {
     return { pointer: '', reason: `${path} ${state}, so no policy can be made from it`, remedy };
   });
   throw new InputError('', problems);
+}
+
+function policyFrom(path: string | undefined): Policy {
+  const remedy = '--write-policy FILE makes one from these runs';
+  if (path === undefined)
+    throw usageError(`the CI gate needs --policy, because only a policy shows what did not run; ${remedy}`);
+  if (path !== STDIN && !existsSync(path))
+    throw new InputError(path, [{ pointer: '', reason: 'there is no such file', remedy }]);
+  return jsonFrom(path, policySchema);
 }
 
 function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {

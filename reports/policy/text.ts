@@ -8,11 +8,16 @@ const ORDER: readonly Reason['answer'][] = ['no', 'missing', 'yes'];
 const SHOWN = 60;
 const NAMED = 12;
 
+/** Whether the longer reason says all that the shorter one says, and adds a sentence. */
+const continues = (longer: Reason, shorter: Reason): boolean =>
+  longer.answer === shorter.answer && longer.about === shorter.about && longer.why.startsWith(`${shorter.why}. `);
+
 export function decisionText({ answer, reasons }: Decision, paint: Paint): string {
   const brushes = { yes: paint.green, no: paint.red, missing: paint.yellow } as const;
-  const sorted = ORDER.flatMap((each) =>
-    reasons.filter((reason) => reason.answer === each && reason.repeatedCheck === undefined),
+  const withOwnRow = reasons.filter(
+    (reason) => reason.repeatedCheck === undefined && !reasons.some((other) => continues(other, reason)),
   );
+  const sorted = ORDER.flatMap((each) => withOwnRow.filter((reason) => reason.answer === each));
   const repeated = [...new Set(reasons.flatMap(({ repeatedCheck }) => repeatedCheck ?? []))];
   const rows = sorted
     .slice(0, SHOWN)

@@ -79,6 +79,11 @@ fullTest('keeps the run that failed beside a repeat that did not, until the buil
   expect(gate().code).toBe(0);
 });
 
+it('says how to make a policy that is not there', () => {
+  rmSync(join(cwd, 'policy.json'));
+  expect(gate()).toMatchObject({ code: 65, err: expect.stringMatching(/no such file\s+--write-policy FILE/) });
+});
+
 it('finds what --events wrote over', () => {
   const named = [...TEST, '--events', 'run.ndjson'];
   finality(named, { DB: 'mysql' });

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { decisionText, PLAIN } from '../../../reports/index.ts';
+import type { Reason } from '../../../reports/policy/reason.ts';
+
+const OUTDATED: Reason = { answer: 'missing', about: 'hooks', run: null, why: 'hooks.ts has changed' };
+const FAILED: Reason = { ...OUTDATED, run: 'first', why: 'hooks.ts has changed. It did not pass' };
+
+const rowsOf = (...reasons: readonly Reason[]) =>
+  decisionText({ answer: 'missing', reasons }, PLAIN)
+    .split('\n')
+    .filter((line) => line.includes(OUTDATED.why));
+
+test('a reason that another one continues gets no row of its own', () => {
+  expect(rowsOf(OUTDATED, FAILED)).toEqual([expect.stringContaining(FAILED.why)]);
+});
+
+test.each([{ about: 'sink' }, { answer: 'no' }] as const)('it keeps its row if the other has %j', (difference) => {
+  expect(rowsOf(OUTDATED, { ...FAILED, ...difference })).toHaveLength(2);
+});
