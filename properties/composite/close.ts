@@ -101,7 +101,7 @@ function after(whole: Whole, child: Child, observation: Observation, standing: S
 
 export const CLOSE = defineProperty<Whole, Child>({
   id: 'CLOSE',
-  rule: "A coordinator that is up at the end has told the children the decision, driven every C' to an answer, and issued the receipts for how the composite ended.",
+  rule: 'A coordinator that is up at the end has told the children the decision, driven every compensation to an answer, and issued the receipts for how the composite ended.',
   clauses: [
     'CEF-COO-10',
     'CEF-JOIN-08',

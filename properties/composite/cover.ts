@@ -31,7 +31,7 @@ const count = ({ end }: Child, wanted: Child['end']): number => (end === wanted 
 
 export const COVER = defineProperty<Whole, Child>({
   id: 'COVER',
-  rule: "CONTAINED is declared only when each posted child has an effective C' and no other one can post any more.",
+  rule: 'CONTAINED is declared only when each posted child has an effective compensation and no other one can post any more.',
   clauses: ['CEF-THM-18', 'CEF-CMP-06', 'CEF-CMP-01', 'AMB-32'],
   assumptions: [],
   kind: 'safety',

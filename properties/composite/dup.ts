@@ -19,7 +19,7 @@ export const DUP = defineProperty<null, Child>({
   assumptions: [],
   kind: 'safety',
   scope: 'listed',
-  exercisedWhen: "a commit reaches a child that has already posted, or C' is answered once more",
+  exercisedWhen: 'a commit reaches a child that has already posted, or a compensation is answered once more',
   observes: ['posted', 'decision.received', 'compensation.posted', 'compensation.answered'],
   monitor: () => ({
     whole: null,

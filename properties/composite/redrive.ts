@@ -21,7 +21,7 @@ const isClosing = ({ required, posted, cannot, log }: Tally): boolean =>
 
 export const REDRIVE = defineProperty<Whole, ChildFacts>({
   id: 'REDRIVE',
-  rule: "A coordinator that has learned COMMIT sends no ABORT, declares nothing ABORTED, and issues no C' while children may still post.",
+  rule: 'A coordinator that has learned COMMIT sends no ABORT, declares nothing ABORTED, and issues no compensation while children may still post.',
   clauses: ['CEF-COO-11', 'CEF-COO-15', 'CEF-COO-18', 'CEF-COO-20', 'CEF-CMP-05', 'CEF-CMP-14', 'CEF-THM-06'],
   assumptions: ['honest coordinator'],
   kind: 'safety',
