@@ -74,6 +74,8 @@ install_packages() {
 
 install_all() {
   echo '== programs, servers and packages'
+  install_packages &
+  local packages=$!
   install_programs
-  install_packages
+  wait "$packages"
 }

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { COMMANDS, TASKS } from '../../bin/options/command-list.ts';
 import { VERSION } from '../../runs/version.ts';
+import { sample } from '../level.ts';
 import { example, folder } from './folder.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -49,7 +50,7 @@ describe('finality', () => {
     expect([code, out]).toEqual([0, expect.stringMatching(/^SAGA-DOUBLE: /)]);
   });
 
-  it.each([...Object.keys(COMMANDS), 'trace', 'mutants', 'merge', 'test sink'])(
+  it.each(sample([...Object.keys(COMMANDS), 'trace', 'mutants', 'merge', 'test sink'], 3))(
     '%s --help shows examples and exits 0',
     (command) => {
       const { code, out } = finality([...command.split(' '), '--help']);
@@ -58,7 +59,7 @@ describe('finality', () => {
     },
   );
 
-  it.each([
+  const MISUSES = [
     [['frobnicate']],
     [['sim']],
     [['sim', strict, '--runs', '-1']],
@@ -78,7 +79,8 @@ describe('finality', () => {
     [['verify', '--child-crashes', '-1']],
     [['list', 'constructor']],
     [['explain', 'CEF-NOWHERE-1']],
-  ])('usage errors exit 64 with a sentence and no stack: %s', (args) => {
+  ];
+  it.each(sample(MISUSES, 3))('usage errors exit 64 with a sentence and no stack: %s', (args) => {
     const { code, out, err } = finality(args);
     expect(code).toBe(64);
     expect(out).toBe('');

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { CaseResult } from '../../properties/results/result.ts';
 import { COMMAND } from '../command.ts';
-import { fullTest } from '../level.ts';
+import { fullRows, fullTest, sample } from '../level.ts';
 
 const host = fileURLToPath(new URL('host.mjs', import.meta.url));
 /** In the environment of everything that the command starts. */
@@ -118,18 +118,16 @@ describe('a run against a server that', () => {
     server.close();
   });
 
-  test.each(answers.map(([name, , why], index) => [name, why, index] as const))(
-    '%s ends in time and says: %s',
-    async (_, why, index) => {
-      const { ended } = start(
-        ...[`${url}/${index}`, '--yes-sandbox', '--case', 'commit-posts-once', '--call-timeout', '5000', '--json'],
-      );
-      const end = await ended;
-      expect(end.code, end.stderr).toBe(3);
-      expect(JSON.stringify(casesOf(end)[0]?.verdict)).toContain(why);
-      expect(leftBehind()).toEqual([]);
-    },
-  );
+  const rows = answers.map(([name, , why], index) => [name, why, index] as const);
+  test.each(sample(rows, 3))('%s ends in time and says: %s', async (_, why, index) => {
+    const { ended } = start(
+      ...[`${url}/${index}`, '--yes-sandbox', '--case', 'commit-posts-once', '--call-timeout', '5000', '--json'],
+    );
+    const end = await ended;
+    expect(end.code, end.stderr).toBe(3);
+    expect(JSON.stringify(casesOf(end)[0]?.verdict)).toContain(why);
+    expect(leftBehind()).toEqual([]);
+  });
 });
 
 describe('a sink in the process of the harness that', () => {
@@ -152,7 +150,7 @@ describe('a sink in the process of the harness that', () => {
 describe('an interrupted run', () => {
   const target = `stdio:${process.execPath} ${host} stdio`;
 
-  test.each(['SIGINT', 'SIGTERM'] as const)(
+  test.each(['SIGINT', ...fullRows(['SIGTERM'] as const)] as const)(
     'ends on %s with what was done so far, and leaves no process and no folder',
     async (signal) => {
       const { child, ended } = start(target, '--json', '--events', `${signal}.ndjson`);

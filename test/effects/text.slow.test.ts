@@ -1,6 +1,7 @@
 /** What a server answers stays text in a command, and its credentials stay out of reports. */
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { fullRows } from '../level.ts';
 import { failedIn, HEAD, only, tester } from './tested.ts';
 
 const { tested, written, folder } = tester();
@@ -30,17 +31,20 @@ const SHOP = {
   ...only(),
 };
 
-it.each(['Ann Lee', 'x$(touch marker)'])('an invariant finds the name %s in double quotes', async (NAME) => {
-  const { result, text } = await tested({
-    ...SHOP,
-    env: { NAME },
-    given: [{ ...SHOP.given[0], once: true }],
-    actions: { pay: { call: 'POST /pay', idempotent: false } },
-    always: { unpaid: { run: 'grep -cFx "{name}" {dir}/paid || true' } },
-  });
-  expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.unpaid']);
-  expect(readdirSync(folder)).not.toContain('marker');
-});
+it.each(['x$(touch marker)', ...fullRows(['Ann Lee'])])(
+  'an invariant finds the name %s in double quotes',
+  async (NAME) => {
+    const { result, text } = await tested({
+      ...SHOP,
+      env: { NAME },
+      given: [{ ...SHOP.given[0], once: true }],
+      actions: { pay: { call: 'POST /pay', idempotent: false } },
+      always: { unpaid: { run: 'grep -cFx "{name}" {dir}/paid || true' } },
+    });
+    expect(failedIn(result), text).toEqual(['EFFECT-INVARIANT.unpaid']);
+    expect(readdirSync(folder)).not.toContain('marker');
+  },
+);
 
 it('cookies and what was sent as a credential are hidden in paths and answers', async () => {
   const pay = { call: 'POST /broken/{x}/{name}', headers: { Authorization: 'Bearer {x}', 'X-Badge': '{y}' } };

@@ -232,7 +232,7 @@ describe('the files of 17cb4506', () => {
   const CHARGE = 'test effects documents/charge.effects.yaml';
   const GATE = 'gate --policy policy.json --baseline baseline.json --today 2027-01-01';
 
-  test('an effects file fails as it did, and policy and baseline accept that', () => {
+  fullTest('an effects file fails as it did, and policy and baseline accept that', () => {
     const { code, out } = run(`${CHARGE} --depth 1 --events now --json`);
     expect([code, keysGone('json/effects-broken.json', out)]).toEqual([1, []]);
     expect(run(GATE, 'now')).toMatchObject({ code: 0 });
@@ -250,7 +250,7 @@ describe('the files of 17cb4506', () => {
     expect(run(`test effects documents/${words} --depth 1`)).toMatchObject({ code });
   });
 
-  test('a system file is played', () => {
+  fullTest('a system file is played', () => {
     const { code, out } = run('test system documents/node.system.json --case act-closes --json');
     expect([code, keysGone('json/system-held.json', out)]).toEqual([0, []]);
   });
@@ -292,16 +292,18 @@ describe('the files of 178726fc', () => {
 
   test.each([
     ['agree-7c6d1dac6b', 'two-phase-hasty'],
-    ['agree-ac6a33563c', 'two-phase-hasty'],
-    ['commits-124698da55', 'never-aborts'],
-    ['GATE-RELEASE-78e0740e38', 'patience-frees'],
     ['SAGA-UNKNOWN-1fb0117153', 'deadline-fails-the-step'],
+    ...fullRows([
+      ['agree-ac6a33563c', 'two-phase-hasty'],
+      ['commits-124698da55', 'never-aborts'],
+      ['GATE-RELEASE-78e0740e38', 'patience-frees'],
+    ]),
   ])('%s still fails under %s', (failure, draft) => {
     const { code, out } = run(`replay failures/${failure}.json --draft documents/${draft}.ts`);
     expect([code, out]).toEqual([1, expect.stringContaining('STILL FAILS')]);
   });
 
-  test('the failure with a rival at a statement still fails', () => {
+  fullTest('the failure with a rival at a statement still fails', () => {
     const { code, out } = run(`${WALLET} --schedule failures/SAGA-DOUBLE-03202f6bde.json`);
     expect([code, out]).toEqual([1, expect.stringContaining('SAGA-DOUBLE')]);
   });

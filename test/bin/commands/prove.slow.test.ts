@@ -82,7 +82,7 @@ fullTest('a policy requires the proof, and notices one with fewer faults', () =>
 });
 
 test.each([
-  ['reference', 'child', 'invoice-strict.composite.json', ['--allow', 'none']],
+  ...fullRows([['reference', 'child', 'invoice-strict.composite.json', ['--allow', 'none']]]),
   ['gate-reference', 'delegator', 'a2a/hotel.task.json', []],
 ])('a policy holds a file that extends %s to its switches and its document', (base, role, document, more) => {
   const own = folder();
@@ -149,7 +149,7 @@ fullTest('compare says that a proof is lost where its searches see nothing', () 
   expect(out).toMatch(/breaks\s+TB;/);
 });
 
-test('Theorem 1 needs no honest coordinator, and the verdict says that it allows a split', () => {
+fullTest('Theorem 1 needs no honest coordinator, and the verdict says that it allows a split', () => {
   const { code, out } = run('prove --draft reference+coordinator=rogue', ...only('none'));
   expect([code, out]).toEqual([0, expect.stringMatching(/Proved +T1 .*\nheld: [^\n]*does not exclude a split act/s)]);
 });
@@ -175,7 +175,7 @@ test('a limit or an interruption is neither a proof nor a violation', async () =
 });
 
 test.each([
-  [['--draft', file('examples/drafts/quorum-log.ts')], 'a draft with roles'],
+  ...fullRows([[['--draft', file('examples/drafts/quorum-log.ts')], 'a draft with roles']]),
   [[file('examples/systems/two-phase.ts')], "a system of one's own cannot be proved"],
   [['--draft', 'saga-reference'], 'a saga cannot be proved'],
   [['--allow', 'crash'], 'there is no "crash"'],

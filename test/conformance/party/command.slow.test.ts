@@ -145,9 +145,14 @@ describe('a program that breaks the wire', () => {
   ];
   test.each<readonly [string, readonly [string, string], number, RegExp]>([
     ['exits', doing('sys.exit(7)'), 1, /exited with code 7/],
-    ['responds with a list of texts', doing('return ["RECEIPT"]'), 3, /PAY .* "sends\.0"/s],
-    ['responds with a deep value', doing(`return json.loads('[' * 300 + ']' * 300)`), 3, /nested\s+more\s+than\s+256/],
     ...fullRows([
+      ['responds with a list of texts', doing('return ["RECEIPT"]'), 3, /PAY .* "sends\.0"/s],
+      [
+        'responds with a deep value',
+        doing(`return json.loads('[' * 300 + ']' * 300)`),
+        3,
+        /nested\s+more\s+than\s+256/,
+      ],
       ['hangs', doing('sys.stdin.read()'), 1, /no answer to party\.message in 5000 ms/],
       ['does not start', ['import json', 'import no_such_module'], 3, /no_such_module/],
     ] as const),
@@ -177,7 +182,7 @@ describe('a skeleton', () => {
     },
   );
 
-  test('in Python sends a message whose data has a field "to"', () => {
+  fullTest('in Python sends a message whose data has a field "to"', () => {
     expect(finality(['init', 'party', 'python', 'transfers.py', ...BANK]).code).toBe(0);
     const script = [
       'import json, transfers',
