@@ -97,12 +97,13 @@ describe('the table', () => {
   fullTest('is recorded with the rows of the gate and of sagas behind it, which are found again', async () => {
     expect(golden.rows.map(({ mutation }) => mutation)).toEqual(TABLE_IDS);
     const { seed, limit } = golden;
+    const repeated = ['M-62', 'M-74', 'M-88', 'M-92'];
     const again = await Promise.all(
-      ['M-62', 'M-74', 'M-92'].map((id) => judgeMutation(inThisThread(), id, examplesFor(seed), { limit, enough: 4 })),
+      repeated.map((id) => judgeMutation(inThisThread(), id, examplesFor(seed), { limit, enough: 4 })),
     );
     const rows = again.map(({ row }) => row);
     expect(recordedTable({ composite: '', scenarios: [], seed, limit, rows }).rows).toEqual(
-      golden.rows.filter(({ mutation }) => ['M-62', 'M-74', 'M-92'].includes(mutation)),
+      golden.rows.filter(({ mutation }) => repeated.includes(mutation)),
     );
   });
 
