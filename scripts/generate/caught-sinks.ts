@@ -1,36 +1,54 @@
-/** `npm run generate -- caught-sinks` writes which case catches which model-written fault (`test/corpus/sink/caught-by.json`), and names those that none does. */
+/**
+ * `npm run generate -- caught-sinks [PATTERN]` writes `test/corpus/sink/caught-by.json` for the faulty sinks whose `BATCH/NAME` matches.
+ * A recorded case stays while it breaks a clause that the fault is labelled with. Otherwise all cases are run.
+ */
 import { writeFileSync } from 'node:fs';
 import { SINK } from '../../conformance/sink/role.ts';
-import { inProcessTarget } from '../../harness/process/targets/in-process.ts';
-import { runSuite } from '../../harness/runner/suite.ts';
-import { BATCHES, faultsOf, faultySink, names } from '../../test/conformance/sink/model-written-sinks.ts';
+import type { CaseResult } from '../../properties/results/result.ts';
+import { isLeftOut } from '../../test/conformance/left-out.ts';
+import {
+  BATCHES,
+  caughtBy,
+  faultsOf,
+  faultySink,
+  type LabelledFault,
+  names,
+} from '../../test/conformance/sink/model-written-sinks.ts';
+import { replayCase, suiteOf } from '../../test/conformance/sink/suite.ts';
+import { matching } from '../matching.ts';
 
-const known = new Map();
-const caught: Record<string, Record<string, string>> = {};
-const missed: string[] = [];
-for (const batch of BATCHES) {
-  const ofBatch: Record<string, string> = {};
-  caught[batch] = ofBatch;
-  for (const fault of faultsOf(batch)) {
-    let folders = 0;
-    const { cases } = await runSuite(SINK, {
-      target: inProcessTarget(fault.name, await faultySink(batch, fault.name)),
-      version: 'test',
-      known,
-      patienceMs: 5_000,
-      jobs: 16,
-      level: 'MUST',
-      dataDir: () => `memory-${++folders}`,
-    });
-    const failed = cases.filter(({ verdict }) => verdict.verdict === 'failed');
-    const first = failed.find((each) => names(fault, each)) ?? failed[0];
-    if (first === undefined) missed.push(`${batch}/${fault.name}`);
-    else ofBatch[fault.name] = first.id;
-  }
+const RECORD = new URL('../../test/corpus/sink/caught-by.json', import.meta.url);
+
+interface Fault extends LabelledFault {
+  readonly batch: string;
 }
-writeFileSync(
-  new URL('../../test/corpus/sink/caught-by.json', import.meta.url),
-  `${JSON.stringify(caught, null, 2)}\n`,
-);
-process.stdout.write(`missed: ${missed.join(', ') || 'none'}\n`);
-process.exit(missed.length === 0 ? 0 : 1);
+
+async function caseThatCatches(fault: Fault): Promise<string | undefined> {
+  const { batch, name } = fault;
+  const catches = (result: CaseResult | undefined): boolean =>
+    result?.verdict.verdict === 'failed' && names(fault, result);
+  const recordedId = caughtBy()[batch]?.[name];
+  const recorded = SINK.cases.find(({ id }) => id === recordedId);
+  if (recorded !== undefined && catches(await replayCase(await faultySink(batch, name), recorded.id)))
+    return recorded.id;
+  const { cases } = await suiteOf(await faultySink(batch, name));
+  return cases.find(catches)?.id;
+}
+
+function record({ batch, name }: Fault, id: string): void {
+  const before = caughtBy();
+  const after = { ...before, [batch]: { ...before[batch], [name]: id } };
+  writeFileSync(RECORD, `${JSON.stringify(after, null, 2)}\n`);
+}
+
+const [pattern = ''] = process.argv.slice(2);
+const faults = BATCHES.flatMap((batch) => faultsOf(batch).map((fault) => ({ ...fault, batch })));
+const replayed = faults.filter(({ batch, name }) => !isLeftOut(`sink/${batch}`, name));
+for (const fault of matching(replayed, pattern)) {
+  const id = await caseThatCatches(fault);
+  if (id === undefined) process.exitCode = 1;
+  else record(fault, id);
+  process.stdout.write(`${fault.batch}/${fault.name}: ${id ?? 'no case catches it on a labelled clause'}\n`);
+}
+/** A faulty sink may leave a timer running, which would keep this process alive. */
+process.exit();

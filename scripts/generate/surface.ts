@@ -1,6 +1,6 @@
 /** `npm run generate -- surface COMMIT`, run on the code of that release, writes `COMMIT/surface.json`. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { COMMANDS } from '../../bin/options/command-list.ts';
 import { ROLES } from '../../runs/roles.ts';
 import { COMMAND } from '../../test/command.ts';
@@ -51,4 +51,5 @@ const surface: Surface = {
   results: keysOfResults(JSON.parse(printed('schema result')), JSON.parse(printed('schema recovery'))),
   printed: Object.fromEntries(Object.keys(earliest.printed).map((line) => [line, namesPrinted(printed(line))])),
 };
+mkdirSync(new URL('.', record), { recursive: true });
 writeFileSync(record, `${JSON.stringify(surface, null, 2)}\n`);

@@ -5,7 +5,7 @@ import { SINK } from '../../../conformance/sink/role.ts';
 import { type CreateTarget, inProcessTarget } from '../../../harness/process/targets/in-process.ts';
 import type { SearchPlan } from '../../../harness/runner/search-record.ts';
 import { runSuite } from '../../../harness/runner/suite.ts';
-import type { ConformanceResult, RandomResult } from '../../../properties/results/result.ts';
+import type { CaseResult, ConformanceResult, RandomResult } from '../../../properties/results/result.ts';
 import { ALSO_IN_COMPENSATIONS, FOLLOWS_FROM_ANY, IMPLIED } from './implied.ts';
 
 /** A slow case mostly waits in real time. */
@@ -28,6 +28,12 @@ function settingsOf(create: CreateTarget) {
 
 export function suiteOf(create: CreateTarget, only?: readonly string[], jobs = JOBS): Promise<ConformanceResult> {
   return runSuite(SINK, { ...settingsOf(create), known, jobs, ...(only === undefined ? {} : { only }) });
+}
+
+/** One case, after a first one that shows that the sink answers at all. */
+export async function replayCase(create: CreateTarget, id: string): Promise<CaseResult | undefined> {
+  const { cases } = await suiteOf(create, ['good-handle-is-prepared', id], 1);
+  return cases.find((each) => each.id === id);
 }
 
 /** Cases that share one journal must not run at once. */
