@@ -1,6 +1,6 @@
 /** An implementation in this process: an object that answers methods. A crash forgets the object and keeps its disk. */
 
-import { within } from '../../../io/clock.ts';
+import { sleep, within } from '../../../io/clock.ts';
 import { cloned } from '../../../io/cloned.ts';
 import { isPromise } from '../../../io/realms.ts';
 import { thrownOf } from '../../../io/thrown.ts';
@@ -22,6 +22,12 @@ export type CreateTarget = (host: TargetHost) => TargetObject | Promise<TargetOb
 
 /** `close` may wait for a call that the kill has left without a response. */
 const CLOSE_MS = 250;
+
+/**
+ * Most calls are answered at once, so an endless loop of them would keep every timeout from firing, until the memory is full.
+ * After very many calls, an object is therefore served no faster than a process would be.
+ */
+const PACING = { afterCalls: 50_000, callsPerPause: 1_000, pauseMs: 100 } as const;
 
 const NO_HANDLE =
   "the factory returns no object with a method handle. If it returns hooks, test it in the role 'hooks'";
@@ -69,6 +75,7 @@ export class ObjectLife implements Life {
   private sink: TargetObject | undefined;
   private readonly open = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>();
   private lastId = 0;
+  private pause: Promise<void> | undefined;
   private readonly killed: () => void;
 
   constructor(create: CreateTarget, dataDir: string, disk: Map<string, unknown>, killed: () => void = () => {}) {
@@ -124,10 +131,13 @@ export class ObjectLife implements Life {
 
   private call(method: string, params: object): Promise<unknown> {
     const id = ++this.lastId;
-    return new Promise((resolve, reject) => {
+    const response = new Promise((resolve, reject) => {
       this.open.set(id, { resolve, reject });
       this.tell({ jsonrpc: '2.0', id, method, params: cloned(params) });
     });
+    if (id < PACING.afterCalls) return response;
+    if (id % PACING.callsPerPause === 0) this.pause = sleep(PACING.pauseMs);
+    return response.finally(() => this.pause);
   }
 
   private receive(message: object): void {
