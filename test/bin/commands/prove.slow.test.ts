@@ -174,8 +174,8 @@ test('a limit or an interruption is neither a proof nor a violation', async () =
   expect([stopped.exitCode, having(stopped.result, 'proved')]).toEqual([130, []]);
 });
 
-test.each([
-  ...fullRows([[['--draft', file('examples/drafts/quorum-log.ts')], 'a draft with roles']]),
+test.each<readonly [words: readonly string[], reason: string]>([
+  ...fullRows([[['--draft', file('examples/drafts/quorum-log.ts')], 'a draft with roles']] as const),
   [[file('examples/systems/two-phase.ts')], "a system of one's own cannot be proved"],
   [['--draft', 'saga-reference'], 'a saga cannot be proved'],
   [['--allow', 'crash'], 'there is no "crash"'],
