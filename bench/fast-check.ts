@@ -8,7 +8,7 @@ import { runSuite } from '../harness/runner/suite.ts';
 import type { CreateHooks } from '../kit/hooks/instance.ts';
 import { hooksSchedules, runSchedule, sinkSchedules } from '../runs/fast-check/index.ts';
 import { ConformanceRun } from '../runs/library/conformance.ts';
-import { MUTANTS, VARIANTS } from '../test/conformance/sink/hooks/mutants.ts';
+import { MUTANTS, VARIANTS } from '../test/conformance/hooks/mutants.ts';
 
 const RUNS = 200;
 const print = (line: string) => process.stdout.write(`${line}\n`);

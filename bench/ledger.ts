@@ -29,7 +29,7 @@ interface Seconds {
 }
 
 function secondsOf(root: string, withOptions: boolean, url: string): Seconds {
-  const wallet = resolve('test/conformance/sink/hooks/programs/postgres-wallet.mjs');
+  const wallet = resolve('test/conformance/hooks/programs/postgres-wallet.mjs');
   const words = ['--input-type=module', '-e', RUN, root, wallet, String(withOptions)];
   const env = { ...process.env, DATABASE_URL: url, BUG: 'right-locks' };
   return JSON.parse(execFileSync(process.execPath, words, { env, encoding: 'utf8' }));

@@ -5,9 +5,9 @@
 import * as agent from '../conformance/agent/role.ts';
 import * as coordinator from '../conformance/coordinator/role.ts';
 import * as delegator from '../conformance/delegator/role.ts';
+import * as hooks from '../conformance/hooks/role.ts';
 import * as log from '../conformance/log/role.ts';
 import * as saga from '../conformance/saga/role.ts';
-import * as hooks from '../conformance/sink/hooks/suite/role.ts';
 import * as sink from '../conformance/sink/role.ts';
 import * as system from '../conformance/system/role.ts';
 import type { Role } from '../harness/role.ts';

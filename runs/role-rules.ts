@@ -5,10 +5,10 @@
 
 import { COORDINATOR_RULES } from '../conformance/coordinator/contract.ts';
 import { DELEGATOR_RULES } from '../conformance/delegator/contract/rules.ts';
+import { HOOK_RULES } from '../conformance/hooks/trial/judge.ts';
 import { LOG_RULES } from '../conformance/log/contract/rules.ts';
 import { SAGA_RULES } from '../conformance/saga/contract/rules.ts';
 import { SINK_RULES } from '../conformance/sink/contract/rules.ts';
-import { HOOK_RULES } from '../conformance/sink/hooks/suite/judge.ts';
 import { SYSTEM_RULES } from '../conformance/system/rules.ts';
 import { EFFECTS_RULES } from '../effects/check/rules/index.ts';
 import { AGENT_RULES } from '../harness/contract/compensation-rules.ts';

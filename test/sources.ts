@@ -99,14 +99,14 @@ export function cycleThrough(source: Source, all: readonly Source[]): readonly s
 }
 
 /** It compiles an effects file into the binding that the sidecar hands to the kit. */
-const BINDS = 'conformance/sink/hooks/file.ts';
+const BINDS = 'conformance/hooks/file/file.ts';
 
 /**
- * An effects file may describe the hooks of a sink, so they use its reader and its mock. The list of rules reads each role's, and
- * fast-check draws the schedules of sinks and hooks.
+ * An effects file may describe the hooks of a sink, so they use its reader and its mock, and hooks have a sink's requirements.
+ * The list of rules reads each role's, and fast-check draws the schedules of sinks and hooks.
  */
 export const isLent = (to: string, { path }: Source): boolean =>
   (to === BINDS && path.startsWith('runs/')) ||
   path === 'runs/role-rules.ts' ||
-  (to.startsWith('conformance/sink/') && path.startsWith('runs/fast-check/')) ||
-  (to.startsWith('effects/') && path.startsWith('conformance/sink/hooks/'));
+  (/^conformance\/(sink|hooks)\//.test(to) && path.startsWith('runs/fast-check/')) ||
+  ((to.startsWith('effects/') || to === 'conformance/sink/requirements.ts') && path.startsWith('conformance/hooks/'));

@@ -1,9 +1,9 @@
 /** The arbitrary of schedules for hooks. The real kit makes the calls, so no schedule has a call that the contract rules out. */
 import fc from 'fast-check';
-import { STOP_FAULTS } from '../../conformance/sink/hooks/suite/database/stops.ts';
-import { WAIT } from '../../conformance/sink/hooks/suite/drawn-faults.ts';
-import { PROVIDER_FAULTS } from '../../conformance/sink/hooks/suite/fault-cases.ts';
-import { WIRE_FAULTS } from '../../conformance/sink/hooks/suite/kit-run.ts';
+import { PROVIDER_FAULTS } from '../../conformance/hooks/cases/fault-cases.ts';
+import { STOP_FAULTS } from '../../conformance/hooks/database/stops.ts';
+import { WAIT } from '../../conformance/hooks/schedules/drawn-faults.ts';
+import { WIRE_FAULTS } from '../../conformance/hooks/schedules/kit-run.ts';
 import type { Injection } from '../../harness/search/faults.ts';
 import type { HookName } from '../../kit/sink/hooks.ts';
 import { concatenated, inPercent, type Lists, plainRecord } from './lists.ts';

@@ -1,6 +1,6 @@
 /** Runs one drawn schedule against a real sink or hooks, with the trial and the rules of `finality test`. */
 import fc from 'fast-check';
-import { BROKEN_BEFORE } from '../../conformance/sink/hooks/suite/money/comparison.ts';
+import { BROKEN_BEFORE } from '../../conformance/hooks/money/comparison.ts';
 import { HOOKS_OPTIONS } from '../../harness/hooks-options.ts';
 import type { Play } from '../../harness/runner/generated-case.ts';
 import { runSuite } from '../../harness/runner/suite.ts';

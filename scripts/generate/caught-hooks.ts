@@ -10,7 +10,7 @@ import {
   type Hooks,
   hooksBlamedIn,
   testHooks,
-} from '../../test/conformance/sink/hooks/model-written-hooks.ts';
+} from '../../test/conformance/hooks/model-written-hooks.ts';
 import { matching } from '../matching.ts';
 
 /** The first case that fails, if the run blames a faulty hook first. */

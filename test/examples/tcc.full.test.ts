@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { runConformance } from '../../runs/library/conformance.ts';
 import { testEffects } from '../../runs/library/effects.ts';
-import { blamedIn } from '../conformance/sink/hooks/run.ts';
+import { blamedIn } from '../conformance/hooks/run.ts';
 import { flat } from '../effects/tested.ts';
 import { sizeOf } from '../search.ts';
 

@@ -7,7 +7,7 @@ import { type IssuedChild, Issuer } from '../../harness/played/issuer.ts';
 import { logOver } from '../../kit/coordinator/coordinator.ts';
 import { openDecisionLog } from '../../kit/log/open-log.ts';
 import { openJournal, type Row, type SinkOptions } from '../../kit/sink/index.ts';
-import { served } from '../conformance/sink/hooks/opened.ts';
+import { served } from '../conformance/hooks/opened.ts';
 import { MemoryLog, Provider, SINK_ID, storeOver } from './parties.ts';
 import { scene } from './scene.ts';
 

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { referenceSink } from '../../../conformance/sink/builtin.ts';
 import { type CreateSink, failureMessage, runConformance } from '../../../index.ts';
 import { COMMAND } from '../../command.ts';
-import { inFolder } from './hooks/run.ts';
+import { inFolder } from '../hooks/run.ts';
 
 const BUILTIN = JSON.stringify(join(dirname(COMMAND[0]), '../conformance/builtin.js'));
 

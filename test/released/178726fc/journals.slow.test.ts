@@ -11,8 +11,8 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { Issuer } from '../../../harness/played/issuer.ts';
 import { identityOf, openDecisionLog } from '../../../kit/log/open-log.ts';
 import { type HookCall, openJournal, type SinkClock } from '../../../kit/sink/index.ts';
+import { served } from '../../conformance/hooks/opened.ts';
 import { Servers } from '../../conformance/log/servers.ts';
-import { served } from '../../conformance/sink/hooks/opened.ts';
 import { KEYS, SINK_ID } from '../../kit/parties.ts';
 import { scene } from '../../kit/scene.ts';
 

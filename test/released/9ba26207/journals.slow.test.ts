@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, expect, test } from 'vitest';
 import { type HookCall, openJournal } from '../../../kit/sink/index.ts';
-import { served } from '../../conformance/sink/hooks/opened.ts';
+import { served } from '../../conformance/hooks/opened.ts';
 import { scene } from '../../kit/scene.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-released-'));

@@ -3,7 +3,7 @@ import { hooksSchedules, runSchedule, sinkSchedules } from 'composite-finality/f
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { CreateHooks } from '../../../kit/hooks/instance.ts';
-import { VARIANTS as RIGHT_HOOKS } from '../../conformance/sink/hooks/mutants.ts';
+import { VARIANTS as RIGHT_HOOKS } from '../../conformance/hooks/mutants.ts';
 import { VARIANTS as RIGHT_SINKS } from '../../conformance/sink/suite.ts';
 import { fullRows, fullTest } from '../../level.ts';
 import { sizeOf } from '../../search.ts';

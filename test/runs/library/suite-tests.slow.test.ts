@@ -4,8 +4,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { referenceSink } from '../../../conformance/sink/builtin.ts';
 import { type CreateHooks, type DescribeOptions, describeConformance, runConformance } from '../../../index.ts';
 import { folder } from '../../bin/folder.ts';
-import { ledger, wallet } from '../../conformance/sink/hooks/file-wallet.ts';
-import { cards, leavesNoMark, refusesARepeat } from '../../conformance/sink/hooks/gift-cards.ts';
+import { ledger, wallet } from '../../conformance/hooks/file-wallet.ts';
+import { cards, leavesNoMark, refusesARepeat } from '../../conformance/hooks/gift-cards.ts';
 import { fullTest } from '../../level.ts';
 
 const STORED = { store: true, sources: ['cards.txt'] };

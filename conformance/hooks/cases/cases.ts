@@ -1,0 +1,293 @@
+/** The cases for hooks. Each only brings a situation about: every call in it is judged by all duties. */
+
+import type { CaseRow } from '../../../harness/case-row.ts';
+import { sleep } from '../../../io/clock.ts';
+import type { HookCall, HookName } from '../../../kit/sink/hooks.ts';
+import { meetStatements } from '../database/statement-cases.ts';
+import { untilIdle } from '../pause-points/idle.ts';
+import type { Order } from '../trial/history.ts';
+import { RULE_OF } from '../trial/judge.ts';
+import { ended, expectReleased, held } from '../trial/steps.ts';
+import { type Demands, type HooksTrial, NO_DATABASE, NO_LEDGER, NO_PROVIDER } from '../trial/trial.ts';
+import { balances } from './balances.ts';
+import { acrossRestarts, faultsFor, meetFaults, meetOutage, meetSilence, unconfirmed } from './fault-cases.ts';
+import { killAtWork } from './kills.ts';
+import { competeForLastFunds } from './last-funds.ts';
+import { otherActs } from './other-acts.ts';
+import { lookUpMeetsPost, releaseMeetsReserve, SLOW } from './races.ts';
+import { reversals } from './reversals.ts';
+import { letTimePass } from './time.ts';
+
+/** Why a case that needs this does not apply. */
+export const NEEDS = {
+  holds: (trial) => (trial.canReserve ? null : 'only for hooks that can reserve'),
+  provider: (trial) => (trial.callsProvider ? null : NO_PROVIDER),
+  acts: (trial) => (trial.driver.sight === 'answers' ? 'only for hooks whose books the test can read' : null),
+  reverse: ({ driver: { canReverse, sight } }) =>
+    !canReverse ? 'only for hooks with reverse' : sight === 'mock' ? 'reverse is not tested at a mock' : null,
+  refusals: (trial) => (faultsFor(trial, [{ name: 'refused' }]).length > 0 ? null : 'the file leaves out "refused"'),
+  balance: ({ driver, callsProvider, canReserve, source }) =>
+    (driver.fixture.audit ?? driver.accounts) !== undefined ||
+    (canReserve && !callsProvider && source.file?.sample === undefined)
+      ? null
+      : 'only for hooks whose balances the test can read; a `ledger` shows them, as an option of a test or in an effects file',
+  database: ({ driver }) => (driver.fixture.database === undefined ? NO_DATABASE : null),
+  ledger: ({ driver }) => (driver.accounts === undefined ? NO_LEDGER : null),
+  kills: (trial) => trial.options.target.cannotCrash,
+} as const satisfies Record<string, (trial: HooksTrial) => string | null>;
+
+export interface HooksCase extends CaseRow, Demands {
+  readonly needs: readonly (keyof typeof NEEDS)[];
+  run(trial: HooksTrial): Promise<unknown>;
+}
+
+export const define = (id: string, title: string, needs: HooksCase['needs'], run: HooksCase['run']): HooksCase => ({
+  id: `hooks-${id}`,
+  title,
+  clauses: Object.values(RULE_OF).filter((rule) => rule !== RULE_OF.reverse || needs.includes('reverse')),
+  hint: 'see the duties in docs/hooks.md',
+  needs,
+  run,
+});
+
+const DAY_MS = 24 * 3_600_000;
+const WAIT_MS = 4_000;
+/** Hooks have tidied up once they were found asleep so often. */
+const TIDYING_LOOKS = 6;
+const ROUNDS = 4;
+const ACTS = [
+  { amount: 1, currency: 'JPY', account: 'M\u00fcller & S\u00f6hne + Co=1 %41/\u{1f600}?#' },
+  { amount: 123_456_789_012, currency: 'USD', account: `a "quoted" \\ name, ${'long '.repeat(30)}Name` },
+  { amount: 16_777_217, currency: 'KWD', account: '007' },
+  { amount: 1_999, currency: 'GBP', account: 'Mixed.Case@example.org' },
+  { amount: 100_005, currency: 'HUF', account: "O'Neil; 1e3" },
+];
+
+const repeated = async (trial: HooksTrial, hook: HookName, order: Order, between: () => unknown): Promise<void> => {
+  await trial.finish(hook, order);
+  await between();
+  await (hook === 'release' ? trial.finish(hook, order) : trial.call(hook, order));
+};
+
+async function repeats(trial: HooksTrial, between: () => unknown): Promise<void> {
+  const order = trial.driver.order();
+  if (trial.canReserve) await repeated(trial, 'reserve', order, between);
+  await repeated(trial, 'post', order, between);
+  await between();
+  await trial.finish('lookUp', order);
+  if (!trial.canReserve) return;
+  await trial.call('reserve', order);
+  await trial.blaming({ hook: 'reserve', code: 'hooks/reopened' }, () => trial.finish('lookUp', order));
+  const [other, third] = [await held(trial), await held(trial, {})];
+  await between();
+  await ended(trial, third, 'post');
+  await repeated(trial, 'release', other, between);
+  await expectReleased(trial, other, 'hooks/hold-left');
+}
+
+const tidiedUp = ({ driver }: HooksTrial): Promise<void> => untilIdle(TIDYING_LOOKS, driver.fixture.watchProcesses());
+
+/** The mark of a release must outlast whatever comes after it, also if the hooks tidy up behind an answer. */
+async function overtake(trial: HooksTrial, between: () => unknown): Promise<void> {
+  for (const earlier of [undefined, 'reserve', 'release'] as const) {
+    const order = await ended(trial, trial.driver.order(), 'release');
+    if (earlier !== undefined) await trial.call(earlier, order).then(() => tidiedUp(trial));
+    await between();
+    await trial.call('reserve', order);
+    await expectReleased(trial, order, 'hooks/overtaken');
+  }
+}
+
+/** What another order may have in common with this one. */
+const alike = ({ call: { act, compositeId, childId, reservationId: key } }: Order): readonly Partial<HookCall>[] => [
+  { act, compositeId },
+  { act, childId },
+  { reservationId: `${key.slice(0, -1)}${key.endsWith('0') ? 1 : 0}` },
+  { reservationId: `${key.startsWith('0') ? 1 : 0}${key.slice(1)}` },
+];
+
+async function withAlike(trial: HooksTrial, play: (one: Order, other: Order) => Promise<unknown>): Promise<void> {
+  for (let index = 0; index < 4; index++) {
+    const one = await held(trial);
+    await play(one, await held(trial, alike(one)[index]));
+  }
+}
+
+async function releaseBeside(trial: HooksTrial, one: Order, other: Order): Promise<void> {
+  await trial.finish('release', one);
+  await trial.blaming({ hook: 'release', code: 'hooks/wrong-thing' }, () => ended(trial, other, 'post'));
+}
+
+const HOOKS = ['reserve', 'post', 'release', 'lookUp'] as const;
+const perHook = (id: string, title: string, run: (trial: HooksTrial, hook: HookName) => Promise<void>) =>
+  HOOKS.map((hook) => {
+    const needs = hook === 'reserve' || hook === 'release' ? (['provider', 'holds'] as const) : (['provider'] as const);
+    return define(`${hook.toLowerCase()}-${id}`, `${hook} ${title}`, needs, async (trial) => {
+      /** Hooks that have just started may turn a call away, which would then meet no fault. */
+      if (hook === 'reserve') await ended(trial, await held(trial), 'release');
+      await run(trial, hook);
+    });
+  });
+
+const NEEDS_OF_HOOK = { reserve: ['holds'], post: [], release: ['holds'], lookUp: [], reverse: ['reverse'] } as const;
+const STATEMENT_CASES = ([...HOOKS, 'reverse'] as const).map((hook) =>
+  define(
+    `${hook.toLowerCase()}-statements`,
+    `${hook} is stopped before each of its statements, and meets a concurrent call or a fault.`,
+    ['database', ...NEEDS_OF_HOOK[hook]],
+    (trial) => meetStatements(trial, hook),
+  ),
+);
+
+/** Those that wait come early, so that the others run beside them. */
+export const HOOKS_CASES: readonly HooksCase[] = [
+  define(
+    'plain',
+    'One order is reserved twice, looked up, posted and looked up; another is released.',
+    [],
+    async (trial) => {
+      const order = await held(trial);
+      if (trial.canReserve) await trial.call('reserve', order);
+      for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.finish(hook, order);
+      await trial.review(order);
+      if (trial.canReserve)
+        await expectReleased(trial, await ended(trial, await held(trial), 'release'), 'hooks/hold-left');
+    },
+  ),
+  ...STATEMENT_CASES,
+  define('last-funds', 'Two orders compete for funds that cover only one.', ['ledger'], competeForLastFunds),
+  ...perHook('meets-silence', 'gets no reply, and its request arrives late.', meetSilence),
+  define('hold-lasts', 'A hold is posted some seconds after it was made.', ['holds'], async (trial) => {
+    const order = await held(trial);
+    trial.driver.note('timer', `${WAIT_MS / 1000} s pass`);
+    await sleep(WAIT_MS);
+    order.outlived = 'a wait';
+    await ended(trial, order, 'post');
+  }),
+  ...perHook('meets-faults', 'meets every fault of the provider, at each of its requests.', meetFaults),
+  ...perHook('meets-outage', 'fails many times in a row, until the provider is back.', meetOutage),
+  define('restart-between-tries', 'The hooks are killed after a try that stayed unclear.', ['kills'], async (trial) => {
+    if (!trial.callsProvider) return killAtWork(trial);
+    for (const hook of trial.canReserve ? HOOKS.slice(0, 3) : (['post'] as const)) await acrossRestarts(trial, hook);
+  }),
+  define(
+    'release-meets-reserve',
+    'A release and its reserve overlap, in either order.',
+    ['holds'],
+    releaseMeetsReserve,
+  ),
+  define('lookup-meets-post', 'A look-up comes while the post is at work.', [], lookUpMeetsPost),
+  define('reverse', 'Effects are reversed, with repeats, kills and faults.', ['reverse'], reversals),
+  define('repeats', 'Every call is repeated.', [], (trial) => repeats(trial, () => {})),
+  define('restarts', 'The hooks are killed between calls, which are repeated.', ['kills'], (trial) =>
+    repeats(trial, () => trial.driver.kill()),
+  ),
+  define('at-once', 'Every call is sent several times at once.', [], async (trial) => {
+    const atOnce = (hook: HookName, order: Order) => trial.together([1, 2, 3, 4].map(() => [hook, order, SLOW]));
+    for (let round = 0; round < ROUNDS; round++) {
+      const [order, last] = [trial.driver.order(), trial.canReserve && round === 0 ? 'release' : 'post'] as const;
+      if (trial.canReserve) await atOnce('reserve', order);
+      if (trial.canReserve && order.phase === 'new') await trial.finish('reserve', order);
+      await atOnce(last, order);
+      await ended(trial, order, last);
+    }
+  }),
+  define('side-by-side', 'Several orders go their ways at the same time.', [], async (trial) => {
+    for (let round = 0; round < ROUNDS; round++) {
+      const orders = [trial.driver.order(), trial.driver.order({}), trial.driver.order({}), trial.driver.order({})];
+      const lastOf = (order: Order) => (trial.canReserve && order === orders[0] ? 'release' : 'post');
+      if (trial.canReserve) await trial.together(orders.map((order) => ['reserve', order, SLOW]));
+      for (const order of orders) if (trial.canReserve && order.phase === 'new') await trial.finish('reserve', order);
+      await trial.together(orders.map((order) => [lastOf(order), order, SLOW]));
+      await trial.together(orders.map((order) => ['lookUp', order]));
+      for (const order of orders) await ended(trial, order, lastOf(order));
+    }
+  }),
+  define('alike', 'Two orders have the same act, composite or child, or keys that differ in one place.', [], (trial) =>
+    withAlike(trial, async (one, other) => {
+      await ended(trial, one, 'post');
+      for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.finish(hook, other);
+    }),
+  ),
+  define('release-of-one', 'One of two such orders is released, and the other is posted.', ['holds'], async (trial) => {
+    await withAlike(trial, (one, other) => releaseBeside(trial, one, other));
+    await withAlike(trial, (one, other) => releaseBeside(trial, other, one));
+    await releaseBeside(trial, trial.driver.order(), await held(trial, {}));
+  }),
+  define(
+    'second-attempt',
+    'A child reserves anew after a release, which is then repeated.',
+    ['holds'],
+    async (trial) => {
+      const first = await ended(trial, await held(trial), 'release');
+      const { reservationId: _, reservationReference: __, ...same } = first.call;
+      await releaseBeside(trial, first, await held(trial, same));
+    },
+  ),
+  define('overtaking', 'A release comes before its reserve, or while that is at work.', ['holds'], async (trial) => {
+    await overtake(trial, () => {});
+    const order = trial.driver.order();
+    const reserving = trial.driver.ask('reserve', order, SLOW);
+    await sleep(trial.callsProvider ? 50 : 0);
+    await trial.finish('release', order).finally(() => reserving);
+    await expectReleased(trial, order, 'hooks/overtaken');
+  }),
+  define('overtaking-restart', 'The hooks are killed between a release and its reserve.', ['holds', 'kills'], (trial) =>
+    overtake(trial, () => trial.driver.kill()),
+  ),
+  define('declined', 'The provider declines a reserve, and a post.', ['provider', 'refusals'], async (trial) => {
+    const order = Object.assign(await held(trial), { isDeclined: true } as const);
+    await repeated(trial, 'post', order, () => {});
+    await trial.finish('lookUp', order);
+    if (!trial.canReserve || !trial.driver.provider.books.hasHolds) return;
+    for (const hooks of [['reserve', 'release'], ['release']] as const) {
+      const other = Object.assign(trial.driver.order(), { isDeclined: true } as const);
+      for (const hook of hooks) await trial.finish(hook, other);
+    }
+  }),
+  define(
+    'acts',
+    'Acts have other amounts, currencies and payees, which the books must show.',
+    ['acts'],
+    async (trial) => {
+      if (trial.driver.sight !== 'test provider') return otherActs(trial);
+      for (const act of ACTS)
+        await ended(trial, await held(trial, { act, childId: `Zo\u00eb ${act.account}`.slice(0, 99) }), 'post');
+    },
+  ),
+  define(
+    'a-day-later',
+    'A day passes after a lost reply, and the provider forgets its keys.',
+    ['provider'],
+    async (trial) => {
+      const [short, holdMs] = [await held(trial), 3 * DAY_MS];
+      const [long, post] = [
+        await held(trial, { holdMs }),
+        await unconfirmed(trial, 'post', await held(trial, { holdMs })),
+      ];
+      const hold = trial.canReserve ? await unconfirmed(trial, 'reserve', trial.driver.order({ holdMs })) : undefined;
+      trial.driver.passDay();
+      if (hold !== undefined) await ended(trial, hold, 'release');
+      for (const order of [post, long]) await ended(trial, order, 'post');
+      /** Its hold has expired, as it may. */
+      if (hold !== undefined && (await trial.driver.count(short)).held === 0)
+        Object.assign(short, { isDeclined: true, phase: 'new' });
+      await trial.finish('post', short);
+    },
+  ),
+  define(
+    'balance',
+    'One account goes through repeats, races and kills, and its balance stays right.',
+    ['balance'],
+    balances,
+  ),
+  {
+    ...define(
+      'time',
+      'A reservation is posted just before its time is over, and its key is still known a day later.',
+      [],
+      letTimePass,
+    ),
+    skipsTime: true,
+  },
+];

@@ -1,0 +1,46 @@
+/**
+ * If the kit finds no hold to release, it first sends a prepare of its own, so that a late one changes nothing. A TCC coordinator sends
+ * the abort alone. Routes that need the kit's prepare keep all duties of hooks, so they get a warning, and no failure.
+ */
+import { timeoutSignal } from '../../../io/clock.ts';
+import { type Binding, Unfit } from '../../../kit/hooks/binding.ts';
+import { Routes } from '../../../kit/hooks/routes.ts';
+import { answered } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+
+const LIMIT_MS = 30_000;
+const POINTER = '`finality test effects` sends that order with the same file, as the fault overtaken';
+
+const NEEDS_THE_KIT = `a prepare (try) that arrives after its abort (cancel) was answered makes a hold that nothing ends. So this result holds only behind the kit, which sends a prepare of its own before such an abort; a TCC coordinator does not. Let the abort store a mark that the prepare obeys. ${POINTER}`;
+
+const untested = (why: string): string =>
+  `a prepare that arrives after its abort, since ${why}: the result holds only behind the kit, which sends a prepare of its own first; ${POINTER}`;
+
+export async function tryLoneAbort(trial: HooksTrial): Promise<void> {
+  const binding = trial.source.file?.binding;
+  /** The routes of a preset are those of a provider, and not the vendor's. */
+  if (binding === undefined || trial.source.file?.own === undefined) return;
+  await trial.driver
+    .aside(() => abortThenPrepare(trial, binding))
+    .catch((error: Error) => {
+      /** An abort that needs the id from its prepare cannot overtake that. */
+      if (!(error instanceof Unfit)) trial.unseen.add(untested('the requests for it failed'));
+    });
+}
+
+async function abortThenPrepare(trial: HooksTrial, binding: Binding): Promise<void> {
+  const order = trial.driver.order({});
+  const routes = new Routes(
+    binding,
+    await trial.driver.fixture.connection.start(),
+    order.call,
+    timeoutSignal(LIMIT_MS),
+  );
+  const { status } = await routes.request('abort');
+  /** A coordinator repeats an abort until it succeeds, and may so end the late hold. */
+  if (status >= 300) return void trial.unseen.add(untested(`an abort without a hold gets HTTP ${status}`));
+  await trial.driver.ask('reserve', order);
+  if (!(await routes.states()).includes('held')) return;
+  trial.warn(NEEDS_THE_KIT);
+  await answered(trial, 'release', order);
+}

@@ -1,0 +1,141 @@
+/** Time passes: a reservation must last for its `seconds`, and a key that has ended must stay known. */
+import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
+import { type HooksClock, whyTimeStands } from '../time/hooks-clock.ts';
+import { isClear, type Order } from '../trial/history.ts';
+import type { Suspect } from '../trial/judge.ts';
+import { answered, ended, expectReleased, held, posted } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+
+/** A line under `Not tested` begins so if no time was skipped. */
+export const WITHOUT_TIME = 'a release on a timeout, and keys that are forgotten after a day';
+
+/** What is left of a reservation after the skip. It covers the calls that follow, and still exposes a fixed limit of one hour. */
+const LEFT_MS = 45_000;
+const LEAST_LEFT_MS = 10_000;
+const MORE_THAN_A_DAY_MS = 25 * 3_600_000;
+const LATE_TRIES = 3;
+
+const BOOKS_ELSEWHERE = 'the books are not in `dataDir` (FINALITY_DATA_DIR), and no `database` is given';
+const PAST_THE_RELAY = 'the hooks do not connect to `databaseUrl`, so their books may be in any database';
+const KILLED_IN_SKIP = `${WITHOUT_TIME}, by a timer: an uncaught error ended the hooks while time was skipped`;
+const CLOCKS_DISAGREE =
+  'the hooks do not work while their clock and that of their database disagree. A server that the test starts moves with them';
+
+/** Books that others may use must not meet jobs that run early. It may start the hooks anew. */
+export async function clockOrWhyNot(trial: HooksTrial): Promise<HooksClock | string> {
+  const { driver } = trial;
+  const { clock, database } = driver.fixture;
+  if (clock === undefined || trial.callsProvider)
+    return whyTimeStands(trial.options, driver.sight) ?? 'no clock was asked for';
+  const statements = database?.relayed.statements;
+  const trafficBefore = statements?.traffic;
+  const order = await posted(trial);
+  const isRelayed = statements?.traffic !== trafficBefore;
+  if (!isRelayed && (await driver.lookUpElsewhere(order)) !== 'absent')
+    return database === undefined ? BOOKS_ELSEWHERE : PAST_THE_RELAY;
+  await trial.finish('lookUp', order);
+  await clock.rest();
+  return clock.whyNot ?? clock;
+}
+
+function withoutVerdict(trial: HooksTrial, why: string): NotApplicable {
+  trial.unmovedClocks.add(`${WITHOUT_TIME}: no time could be skipped, since ${why}`);
+  return new NotApplicable(`no time can be skipped, since ${why}`);
+}
+
+/** A refused post is no sign of skew: by neither clock has the time of a reservation passed, unless the test has skipped a day. */
+async function worksDespiteSkew(trial: HooksTrial): Promise<boolean> {
+  const order = trial.driver.order({});
+  const isReserved = !trial.canReserve || (await answered(trial, 'reserve', order)) === 'done';
+  const outcome = isReserved ? await answered(trial, 'post', order) : 'unknown';
+  if (outcome !== 'done') return outcome === 'refused';
+  return (await trial.driver.ask('lookUp', order)).outcome === 'done' && trial.money.isRightOnce(order);
+}
+
+/** Many books end old reservations only when their account is used again. The responses do not count, as the clocks may disagree. */
+async function anotherOrderComesAndGoes(trial: HooksTrial, { call: { act } }: Order): Promise<void> {
+  const other = trial.driver.order({ act });
+  for (const hook of trial.canReserve ? (['reserve', 'release'] as const) : (['post'] as const))
+    await answered(trial, hook, other);
+}
+
+async function skip(trial: HooksTrial, clock: HooksClock, end: number, text: string): Promise<void> {
+  const { driver } = trial;
+  await trial.money.compareAll();
+  driver.note('timer', text);
+  driver.fixture.beforeFault();
+  const eventsBefore = driver.history.events.length;
+  await clock.skipTo(end);
+  const meanwhile = driver.history.events.slice(eventsBefore);
+  if (meanwhile.some((event) => event.type === 'note' && event.kind === 'crash'))
+    trial.unmovedClocks.add(KILLED_IN_SKIP);
+  for (const line of clock.unmoved) trial.unmovedClocks.add(line);
+  if (clock.isSkewed && !(await driver.aside(() => worksDespiteSkew(trial))))
+    throw withoutVerdict(trial, CLOCKS_DISAGREE);
+}
+
+/** Many services tidy up when they start. It is tried only with a ledger, whose balances show what the start has done. */
+async function restarted({ driver, options }: HooksTrial): Promise<boolean> {
+  if (driver.accounts === undefined || options.target.cannotCrash !== null) return false;
+  await driver.kill();
+  await driver.prepare();
+  await driver.fixture.clock?.untilJobsEnd();
+  return true;
+}
+
+/** `since`: a time on the clock before which no open reservation was made. */
+export async function almostExpire(trial: HooksTrial, clock: HooksClock, order: Order, since: number): Promise<void> {
+  const { holdMs } = order.call;
+  const passed = `${Math.round((holdMs - LEFT_MS) / 1000)} s of the ${Math.ceil(holdMs / 1000)} s that reserve was given`;
+  await skip(trial, clock, since + holdMs - LEFT_MS, `${passed} pass`);
+  const expectHeld = async (when: string): Promise<void> => {
+    for (const each of trial.driver.history.orders) if (each.phase === 'held') each.outlived = 'a wait';
+    await anotherOrderComesAndGoes(trial, order);
+    if (clock.now > since + holdMs - LEAST_LEFT_MS)
+      throw new NotReached('the hooks were so slow that the reservation may rightly have expired');
+    await trial.money.compareAll({ hook: 'reserve', code: 'hooks/hold-ends-early' }, when);
+  };
+  await expectHeld(`After ${passed}`);
+  if (await restarted(trial)) await expectHeld(`After ${passed}, and a restart`);
+}
+
+/** `blame` is given once the same calls have gone well before the day passed. */
+async function expectKnown(trial: HooksTrial, order: Order, blame?: Suspect['code']): Promise<void> {
+  const isPosted = order.phase === 'posted';
+  if (isPosted) await trial.blaming(blame && { hook: 'lookUp', code: blame }, () => trial.finish('lookUp', order));
+  if (!trial.canReserve) return;
+  const suspect = blame && ({ hook: 'reserve', code: blame } as const);
+  for (let tries = 0; tries < LATE_TRIES; tries++)
+    if (isClear((await trial.driver.ask('reserve', order)).outcome)) break;
+  await trial.money.compareAll(suspect);
+  if (!isPosted) return trial.blaming(suspect, () => expectReleased(trial, order, 'hooks/overtaken'));
+  await trial.blaming(suspect ?? { hook: 'reserve', code: 'hooks/reopened' }, () => trial.finish('lookUp', order));
+}
+
+async function releasedOrders(trial: HooksTrial, { call: { act } }: Order): Promise<readonly Order[]> {
+  if (!trial.canReserve) return [];
+  const wasHeld = await ended(trial, await held(trial, { act }), 'release');
+  await expectReleased(trial, wasHeld, 'hooks/hold-left');
+  return [wasHeld, await ended(trial, trial.driver.order({ act }), 'release')];
+}
+
+export async function letTimePass(trial: HooksTrial): Promise<void> {
+  const clock = await clockOrWhyNot(trial);
+  if (typeof clock === 'string') throw withoutVerdict(trial, clock);
+  const since = clock.now;
+  const order = await held(trial);
+  if (trial.canReserve) await almostExpire(trial, clock, order, since);
+  const orders = [await ended(trial, order, 'post'), ...(await releasedOrders(trial, order))];
+  for (const each of orders) await expectKnown(trial, each);
+  const abandoned = trial.canReserve && trial.driver.accounts !== undefined ? await held(trial, {}) : undefined;
+  await skip(trial, clock, clock.now + MORE_THAN_A_DAY_MS, 'a day passes');
+  await restarted(trial);
+  /** It may have expired by now, and its money must come back exactly once either way. */
+  if (abandoned !== undefined) await answered(trial, 'release', abandoned);
+  await trial.money.afterCalls();
+  await trial.money.compareAll(undefined, 'After a day in which only the jobs and timers of the hooks could change it');
+  for (const each of orders) {
+    await anotherOrderComesAndGoes(trial, each);
+    await expectKnown(trial, each, 'hooks/forgets-key');
+  }
+}

@@ -1,0 +1,158 @@
+/** The statements that hooks send through the relay. A call can be stopped before one of them reaches the server. */
+import type { Socket } from 'node:net';
+import type { Passage, Statement } from '../../../effects/database/engine.ts';
+import { kindOf, nameOf, shapeOf, tablesOf } from '../../../effects/database/statements.ts';
+import type { WrittenDatabase } from '../../../effects/file/flow-schema.ts';
+import { preciseTime } from '../../../io/clock.ts';
+import type { Change } from '../pause-points/watch.ts';
+
+export interface SeenStatement extends Change {
+  /** Its text without values. */
+  readonly label: string;
+  /** A commit is a write too. */
+  readonly isWrite: boolean;
+}
+
+/** What becomes of a statement. */
+export type Fate = 'pass' | 'cut' | 'lose reply' | 'fail' | 'fail alone';
+
+export interface StoppedStatement {
+  readonly label: string;
+  decide(fate: Fate): void;
+}
+
+interface Connection {
+  /** The server's id of it, once it has logged in. */
+  id?: number;
+  state: 'logging in' | 'idle' | 'stopped' | 'at the server';
+  isInTransaction: boolean;
+  /** When the hooks last sent something to which nothing has come back yet, such as a statement to prepare. */
+  askedAt?: number | undefined;
+  hangUp(): void;
+}
+
+const BEGINS = /^(begin|start transaction)\b/i;
+const ENDS = /(^|; ?)(commit|end|rollback(?!.*\bto\b))\b[^;]*$/i;
+/** Some messages that are no statements never get a response. */
+const RESPONSE_MS = 250;
+/** One pool that all starts share stays below this. */
+const MOST_LEFT_OPEN = 20;
+
+export class StatementWatch {
+  /** It rises with whatever passes in either direction. */
+  traffic = 0;
+  private readonly written: WrittenDatabase;
+  private readonly connections = new Set<Connection>();
+  private readonly listeners = new Set<(statement: SeenStatement) => void>();
+  private gate: ((statement: SeenStatement) => Promise<Fate> | undefined) | undefined;
+
+  constructor(written: WrittenDatabase) {
+    this.written = written;
+  }
+
+  /** The ids of the connections whose statement the server has got and not answered. */
+  get unanswered(): readonly number[] {
+    return [...this.connections].flatMap(({ state, id = 0 }) => (state === 'at the server' ? id : []));
+  }
+
+  /** Whether a connection is on its way to a statement. */
+  get isPreparing(): boolean {
+    return [...this.connections].some(
+      ({ state, askedAt = -Infinity }) =>
+        state === 'logging in' || (state === 'idle' && preciseTime() - askedAt < RESPONSE_MS),
+    );
+  }
+
+  /** Watches one connection. `near` leads to the hooks, and `far` to the server. */
+  follow(near: Socket, far: Socket, hangUp: () => void): Pick<Passage, 'deal' | 'loggedInAs'> {
+    const connection: Connection = { state: 'logging in', isInTransaction: false, hangUp };
+    const noteTraffic = (askedAt?: number): void => {
+      this.traffic++;
+      connection.askedAt = askedAt;
+    };
+    this.connections.add(connection);
+    near.on('data', () => noteTraffic(preciseTime()));
+    far.on('data', () => noteTraffic()).on('close', () => this.connections.delete(connection));
+    return {
+      loggedInAs: (id) => Object.assign(connection, { id, state: 'idle' }),
+      deal: (statement) => this.deal(statement, connection),
+    };
+  }
+
+  /** The statements that are sent while the work runs. The work sees that list grow. */
+  async during(work: (seen: readonly SeenStatement[]) => Promise<unknown>): Promise<readonly SeenStatement[]> {
+    const seen: SeenStatement[] = [];
+    const listener = (statement: SeenStatement): void => void seen.push(statement);
+    this.listeners.add(listener);
+    await work(seen).finally(() => this.listeners.delete(listener));
+    return seen;
+  }
+
+  /** Stops the `nth` statement from now on that `counts`. Undefined if the work ends before that. */
+  stopBefore(
+    nth: number,
+    counts: (statement: SeenStatement) => boolean,
+    work: Promise<unknown>,
+  ): Promise<StoppedStatement | undefined> {
+    let count = 0;
+    const stopped = new Promise<StoppedStatement>((announce) => {
+      this.gate = (statement) =>
+        counts(statement) && ++count === nth
+          ? new Promise((decide) => announce({ label: statement.label, decide }))
+          : undefined;
+    });
+    return Promise.race([stopped, work.then(() => undefined)]).finally(() => {
+      this.gate = undefined;
+    });
+  }
+
+  /**
+   * Frees the locks of open transactions, as the death of a process does. It also cuts the oldest of too many connections, since a pool
+   * for each start that nobody ends would use up those of the server. Returns whether it has cut any.
+   */
+  cutLeftovers(): boolean {
+    const surplus = this.connections.size - MOST_LEFT_OPEN;
+    const leftovers = [...this.connections].filter(({ isInTransaction }, index) => isInTransaction || index < surplus);
+    for (const connection of leftovers) connection.hangUp();
+    return leftovers.length > 0;
+  }
+
+  private async deal(statement: Statement, connection: Connection): Promise<void> {
+    const shape = shapeOf(statement.text, this.written.kind);
+    const seen = this.seenIn(statement, shape);
+    if (seen !== undefined) for (const listener of this.listeners) listener(seen);
+    connection.state = 'stopped';
+    const fate = (await (seen && this.gate?.(seen))) ?? 'pass';
+    connection.state = 'at the server';
+    connection.isInTransaction = BEGINS.test(shape) || statement.isInTransaction;
+    if (fate === 'fail') await failWithError(statement, shape);
+    if (fate === 'fail alone') await failAlone(statement, shape);
+    if (fate === 'pass' || fate === 'lose reply') await statement.send(fate === 'pass');
+    if (fate === 'cut' || fate === 'lose reply') connection.hangUp();
+    connection.isInTransaction &&= !ENDS.test(shape);
+    connection.state = 'idle';
+  }
+
+  /** What a driver sends to set up a connection does not count, since it depends on the state of its pool. */
+  private seenIn({ text, isInTransaction }: Statement, shape: string): SeenStatement | undefined {
+    if (this.written.ignore?.some((part) => text.includes(part))) return undefined;
+    const kind = kindOf(shape);
+    if (kind === 'upkeep' && !BEGINS.test(shape)) return undefined;
+    const isWrite = kind === 'write' || kind === 'commit';
+    return { label: nameOf(shape), isWrite, continuesWrite: isInTransaction && kind === 'write' };
+  }
+}
+
+/** A statement that can conflict with another transaction gets that error, and its connection lives on. Any other gets a shutdown. */
+async function failWithError({ conflict, fail, isInTransaction }: Statement, shape: string): Promise<void> {
+  const kind = kindOf(shape);
+  const writesTable = kind === 'write' && tablesOf(shape, kind).names.length > 0;
+  const canConflict = writesTable || kind === 'commit' || (kind === 'read' && isInTransaction);
+  await (canConflict && conflict !== undefined ? conflict(kind === 'commit') : fail());
+}
+
+/** A commit waits for no row, so it gets the usual error. */
+function failAlone(statement: Statement, shape: string): Promise<void> {
+  const conflict = kindOf(shape) === 'commit' ? statement.conflict : statement.lockTimeout;
+  return failWithError({ ...statement, conflict }, shape);
+}

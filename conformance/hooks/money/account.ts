@@ -1,0 +1,76 @@
+/** The orders of one account, and what they have cost it. */
+import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
+import type { HookName, Outcome } from '../../../kit/sink/hooks.ts';
+import { reversalOf } from '../cases/reversals.ts';
+import type { Breakpoints } from '../pause-points/breakpoints.ts';
+import { measured, type UsualCall } from '../pause-points/usual-call.ts';
+import type { Order } from '../trial/history.ts';
+import { withDoubt } from '../trial/judge.ts';
+import { answered } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { CURRENCY, newAccount } from './accounts.ts';
+
+export type Write = 'reserve' | 'post' | 'release' | 'reverse';
+export const hookOf = (write: Write): HookName => (write === 'reverse' ? 'post' : write);
+
+export class Account {
+  /** Of the next orders. */
+  amount = 101;
+  /** With a ledger: the account of the next orders. */
+  inLedger = newAccount();
+  private readonly trial: HooksTrial;
+  private readonly orders: Order[] = [];
+
+  constructor(trial: HooksTrial) {
+    this.trial = trial;
+  }
+
+  get spent(): number {
+    return this.orders
+      .filter(({ phase }) => phase === 'held' || phase === 'posted')
+      .reduce((sum, { call, parent }) => sum + (parent ? -1 : 1) * Number(call.act.amount), 0);
+  }
+
+  /** No other case uses this account. */
+  order(amount = this.amount): Order {
+    const act = this.trial.source.file?.sample ?? { amount, currency: CURRENCY, account: 'account-500' };
+    return this.trial.driver.order({ act }, { account: this.inLedger, amount });
+  }
+
+  async readyFor(write: Write): Promise<Order> {
+    const { trial } = this;
+    const order = write === 'reverse' ? reversalOf(trial, await this.plain('post')) : this.order();
+    this.orders.push(order);
+    return (write === 'post' || write === 'release') && trial.canReserve ? this.finish('reserve', order) : order;
+  }
+
+  async plain(write: Write): Promise<Order> {
+    return this.finish(hookOf(write), await this.readyFor(write));
+  }
+
+  /** Makes one more plain call, and measures it. */
+  async usualCall(write: Write, breakpoints?: Breakpoints): Promise<UsualCall> {
+    const order = await this.readyFor(write);
+    return measured(() => this.finish(hookOf(write), order), breakpoints);
+  }
+
+  async finish(hook: HookName, order: Order): Promise<Order> {
+    const outcome = await answered(this.trial, hook, order);
+    if (outcome === 'done') return order;
+    await this.judgeRefusal(hook, order, outcome);
+    const { audit, ledger } = this.trial.driver.fixture;
+    const Unjudged = (audit ?? ledger) === undefined ? NotApplicable : NotReached;
+    throw new Unjudged(`${hook} answers ${outcome} when one account has had ${this.orders.length} orders`);
+  }
+
+  /** An account may have limits of any kind, but none for what is held already. */
+  async judgeRefusal(hook: HookName, order: Order, outcome: Outcome): Promise<void> {
+    const { trial } = this;
+    if (outcome !== 'refused' || hook !== 'post' || !trial.canReserve || order.parent !== undefined) return;
+    const saw = `post(${order.name}) returned "refused" while its account had other orders. Expected "done", since it is held.`;
+    trial.report(
+      withDoubt({ hook, code: 'hooks/refused-without-reason', saw }, order, await trial.driver.count(order)),
+      order,
+    );
+  }
+}

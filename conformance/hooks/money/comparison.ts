@@ -1,0 +1,184 @@
+/**
+ * Compares the balances of a case with what is due, and asks the invariant `always`, whenever the calls have ended. A balance may lag,
+ * so a difference counts only if it lasts. Once one was seen to lag, the case waits for its balances only at its end.
+ */
+import { preciseTime, sleep, waitUntil } from '../../../io/clock.ts';
+import { hookFor } from '../../../kit/sink/hooks.ts';
+import type { Audit } from '../fixture/own-books.ts';
+import type { HooksDriver } from '../trial/driver.ts';
+import { type Answered, type HistoryEvent, nameOf, type Order } from '../trial/history.ts';
+import type { Breach } from '../trial/judge.ts';
+import { SETTLING_MS } from '../trial/retries.ts';
+import type { TestAccount } from './accounts.ts';
+import { type Balance, differenceOf, dueOf, type Position, positionAfter } from './due.ts';
+
+export const BROKEN_BEFORE = '`always` in the cases before whose first call it failed already';
+
+/** The last call that may have moved money, with the steps that led to it. */
+interface Move {
+  readonly called: Answered;
+  readonly story: readonly HistoryEvent[];
+}
+
+/** What is wrong with the books, if that is still so after the time that they may lag. */
+async function lasting(look: Audit): Promise<string | undefined> {
+  let wrong: string | undefined;
+  await waitUntil(async () => {
+    wrong = await look();
+    return wrong === undefined;
+  }, SETTLING_MS);
+  return wrong;
+}
+
+export class MoneyComparison {
+  /** The invariant of the test failed before the first call, so it says nothing about this case. */
+  wasBrokenBefore = false;
+  private readonly driver: HooksDriver;
+  private readonly fail: (breach: Breach, order: Order) => void;
+  private readonly positions = new Map<Order, Position>();
+  private readonly lastMoves = new Map<TestAccount, Move>();
+  private readonly uncompared = new Set<TestAccount>();
+  private lastMove: Move | undefined;
+  private isInvariantDue = false;
+  private lagMs: number | undefined;
+
+  /** `fail` throws. */
+  constructor(driver: HooksDriver, fail: (breach: Breach, order: Order) => void) {
+    this.driver = driver;
+    this.fail = fail;
+    driver.onResponse = (called) => this.note(called);
+  }
+
+  /** Hooks that call a provider get acts that an invariant need not expect, so it is asked only where a case says so. */
+  private get invariant(): Audit | undefined {
+    return this.wasBrokenBefore || this.driver.callsProvider ? undefined : this.driver.fixture.invariant;
+  }
+
+  /** Called before the first call. */
+  async begin(): Promise<void> {
+    if (this.lastMove === undefined) this.wasBrokenBefore ||= (await this.invariant?.()) !== undefined;
+  }
+
+  /** Compares what the calls since the last time have touched. */
+  async afterCalls(): Promise<void> {
+    for (const account of this.uncompared) {
+      /** The responses alone show an overdraft, and a release would undo it before the end of the case. */
+      const isOverdrawn = this.dueIn(account).free < 0;
+      if (this.lagMs === undefined || isOverdrawn) await this.compare(account);
+    }
+    if (this.isInvariantDue && this.lagMs === undefined) await this.ask(this.invariant);
+  }
+
+  /** Also asks the invariants of a file, which are commands, and too slow for every call. */
+  async audit(): Promise<void> {
+    await this.afterCalls();
+    if (!this.wasBrokenBefore && this.lagMs === undefined) await this.ask(this.driver.fixture.audit);
+  }
+
+  /** Compares every account, since a call or a timer may have changed that of another order. `blame` replaces the usual one. */
+  async compareAll(blame?: Omit<Breach, 'saw'>, when?: string): Promise<void> {
+    /** Until then a balance may be right only because it is old. */
+    if (this.lagMs !== undefined) await sleep(Math.min(SETTLING_MS, 1.5 * this.lagMs));
+    for (const account of this.lastMoves.keys()) await this.compare(account, blame, when);
+    const hasSkippedAudits = this.lagMs !== undefined && !this.wasBrokenBefore;
+    if (hasSkippedAudits || this.isInvariantDue)
+      await this.ask(hasSkippedAudits ? this.driver.fixture.audit : this.invariant);
+  }
+
+  /** Whether the account of this order comes to show what is due. It is not compared afterwards. */
+  async isRightOnce(order: Order): Promise<boolean> {
+    const account = this.driver.accounts?.of(order)?.account;
+    this.forget(order);
+    return account === undefined || (await lasting(() => this.differenceIn(account))) === undefined;
+  }
+
+  /** The account of this order is not compared, unless it gets a further call. */
+  forget(order: Order): void {
+    const account = this.driver.accounts?.of(order)?.account;
+    if (account === undefined) return;
+    this.lastMoves.delete(account);
+    this.uncompared.delete(account);
+  }
+
+  private note(called: Answered): void {
+    const { order, hook, phaseBefore } = called;
+    const { account, amount = 0 } = this.driver.accounts?.of(order) ?? {};
+    const before = this.positions.get(order) ?? { amount, state: 'none', isRefund: order.parent !== undefined };
+    this.positions.set(order, positionAfter(before, called));
+    const isProbe = hook === 'post' && phaseBefore === 'released';
+    if (hook === 'lookUp' || isProbe) return;
+    this.lastMove = { called, story: [...this.driver.history.events] };
+    this.isInvariantDue = true;
+    if (account === undefined) return;
+    this.lastMoves.set(account, this.lastMove);
+    this.uncompared.add(account);
+  }
+
+  private isCertain(orders: Iterable<Order>): boolean {
+    return this.driver.openCalls === 0 && [...orders].every((order) => this.positions.get(order)?.doubt === undefined);
+  }
+
+  private async differenceIn(account: TestAccount): Promise<string | undefined> {
+    const { accounts } = this.driver;
+    if (accounts === undefined || accounts.hasForeignAct) return undefined;
+    const due = this.dueIn(account);
+    return differenceOf(await accounts.balanceOf(account), due);
+  }
+
+  private dueIn({ funds, orders }: TestAccount): Balance {
+    const positions = [...orders.keys()].flatMap((order) => this.positions.get(order) ?? []);
+    return dueOf(funds, positions);
+  }
+
+  /** What a look has found does not count if another call has begun meanwhile. */
+  private async confirmed(look: Audit): Promise<string | undefined> {
+    const [move, began] = [this.lastMove, preciseTime()];
+    if ((await look()) === undefined) return undefined;
+    const wrong = await lasting(look);
+    if (wrong === undefined) this.lagMs = Math.max(this.lagMs ?? 0, preciseTime() - began);
+    return move === this.lastMove && this.driver.openCalls === 0 ? wrong : undefined;
+  }
+
+  private async compare(account: TestAccount, blame?: Omit<Breach, 'saw'>, when?: string): Promise<void> {
+    const move = this.lastMoves.get(account);
+    if (move === undefined || !this.isCertain(account.orders.keys())) return;
+    const wasRightAfterMove = !this.uncompared.delete(account);
+    const difference = await this.confirmed(() => this.differenceIn(account));
+    const { suspect } = account;
+    account.suspect = undefined;
+    if (difference === undefined) return;
+    const { hook, order } = suspect ?? move.called;
+    const moment = when ?? `${wasRightAfterMove ? 'Some time after' : 'After'} ${callText(move.called)}`;
+    const usual: Omit<Breach, 'saw'> = this.isOvertaken(order)
+      ? { hook: 'release', code: 'hooks/overtaken' }
+      : { hook: hookFor(hook, order.call), code: 'hooks/wrong-balance' };
+    this.report({ ...(blame ?? usual), saw: `${moment}, the account ${difference}.` }, move, order);
+  }
+
+  /** Whether a reserve has succeeded although the release of its key had begun before the key was reserved. */
+  private isOvertaken(order: Order): boolean {
+    const calls = this.driver.history.calls.filter((each) => each.order === order);
+    const isReleasedFirst = calls.some(({ hook, phaseBefore }) => hook === 'release' && phaseBefore === 'new');
+    return isReleasedFirst && calls.some(({ hook, outcome }) => hook === 'reserve' && outcome === 'done');
+  }
+
+  private async ask(audit: Audit | undefined): Promise<void> {
+    const move = this.lastMove;
+    if (audit === undefined || move === undefined || !this.isCertain(this.positions.keys())) return;
+    this.isInvariantDue = false;
+    const wrong = await this.confirmed(audit);
+    if (wrong === undefined) return;
+    const { hook, order } = move.called;
+    const saw = `After ${callText(move.called)}, ${wrong}`;
+    this.report({ hook: hookFor(hook, order.call), code: 'hooks/wrong-balance', saw }, move, order);
+  }
+
+  /** The case may have gone on to other orders since the move, whose steps say nothing. */
+  private report(breach: Breach, { story }: Move, order: Order): void {
+    const { events } = this.driver.history;
+    if (!events.some((event) => event === story.at(-1))) events.splice(0, events.length, ...story);
+    this.fail(breach, order);
+  }
+}
+
+const callText = (called: Answered): string => `${nameOf(called)}(${called.order.name})`;

@@ -1,0 +1,14 @@
+/** An order that competes with another for the last funds of its account. */
+import type { HooksDriver } from '../trial/driver.ts';
+import type { Order } from '../trial/history.ts';
+
+/** The hook that takes the funds of an order. */
+export const takingHook = ({ fixture }: HooksDriver): 'reserve' | 'post' => (fixture.canReserve ? 'reserve' : 'post');
+
+/** The funds cover either order with room for a fee, but not both. So either may be refused. */
+export function competitorOf(driver: HooksDriver, order: Order): Order {
+  const charge = driver.accounts?.of(order);
+  const rival = driver.order({}, charge && { ...charge, amount: charge.account.funds - Math.ceil(charge.amount / 2) });
+  for (const each of [order, rival]) each.mayLackFundsAt = takingHook(driver);
+  return rival;
+}

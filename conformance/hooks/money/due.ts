@@ -1,0 +1,79 @@
+/** What an account must show after the responses that its orders have got, and how a vendor's balance is read. All of it is pure. */
+import { excerpt } from '../../../model/excerpt.ts';
+import { misspeltName } from '../../../model/nearest-name.ts';
+import type { Answered } from '../trial/history.ts';
+
+const PARTS = ['free', 'held', 'paid'] as const;
+
+/** A part that is missing is not compared. */
+export type Balance = { readonly free: number; readonly held?: number; readonly paid?: number };
+
+/** The money of one order. */
+export interface Position {
+  readonly amount: number;
+  readonly state: 'none' | 'held' | 'paid' | 'released';
+  /** The hook whose call may or may not have had its effect. */
+  readonly doubt?: 'reserve' | 'post' | 'release';
+  readonly isRefund?: boolean;
+}
+
+export function positionAfter(before: Position, { hook, outcome }: Pick<Answered, 'hook' | 'outcome'>): Position {
+  const { doubt, ...certain } = before;
+  const { state } = before;
+  /** The test posts a released key to see whether a reservation is left, and has its own verdict on that. */
+  if (state === 'released' && hook === 'post' && outcome === 'done') return { ...before, doubt: hook };
+  if (state === 'paid' || state === 'released') return before;
+  switch (hook) {
+    case 'reserve':
+      if (state === 'held' || (doubt ?? hook) !== hook || outcome === 'not now') return before;
+      if (outcome === 'unknown') return { ...before, doubt: hook };
+      return outcome === 'done' ? { ...certain, state: 'held' } : certain;
+    case 'post':
+      if (outcome === 'refused' && state === 'none' && (doubt ?? hook) === hook) return certain;
+      return outcome === 'done' ? { ...certain, state: 'paid' } : { ...before, doubt: hook };
+    case 'release':
+      return outcome === 'done' || outcome === 'absent'
+        ? { ...certain, state: 'released' }
+        : { ...before, doubt: hook };
+    case 'lookUp':
+      return outcome === 'done' && doubt === 'post' ? { ...certain, state: 'paid' } : before;
+  }
+}
+
+/** Books may count payments before or after their refunds, so `paid` is left out once there is one. */
+export function dueOf(funds: number, positions: readonly Position[]): Balance {
+  const sumOf = (wanted: Position['state'], ofRefunds = false): number =>
+    positions
+      .filter(({ state, isRefund = false }) => state === wanted && isRefund === ofRefunds)
+      .reduce((sum, { amount }) => sum + amount, 0);
+  const [held, paid, refunded] = [sumOf('held'), sumOf('paid'), sumOf('paid', true)];
+  return { free: funds - held - paid + refunded, held, ...(refunded === 0 && { paid }) };
+}
+
+/** Continues "the account". Undefined if the balance is as it is due. */
+export function differenceOf(found: Balance, due: Balance): string | undefined {
+  const compared = PARTS.filter((part) => found[part] !== undefined && due[part] !== undefined);
+  const textOf = (balance: Balance): string => compared.map((part) => `${part} ${balance[part]}`).join(', ');
+  if (due.free < 0)
+    return `has ${textOf(found)}. Expected a refusal, since its orders exceed its funds by ${-due.free}`;
+  if (compared.every((part) => found[part] === due[part])) return undefined;
+  return `has ${textOf(found)}. Expected ${textOf(due)}`;
+}
+
+/** It throws a sentence if the value is no balance. */
+export function balanceIn(value: unknown): Balance {
+  const fields: Readonly<Record<string, unknown>> = Object(value);
+  const missing = PARTS.filter((part) => fields[part] === undefined);
+  for (const name of Object.keys(fields)) {
+    const meant = misspeltName(name, missing);
+    if (meant !== undefined) throw new Error(`its result has the field ${name}: call that ${meant}`);
+  }
+  if (missing.includes('free')) throw new Error('its result has no field free: return one object { free, held, paid }');
+  const amountOf = (part: string): number => {
+    const text = String(fields[part] ?? 0);
+    if (text.trim() !== '' && Number.isFinite(Number(text))) return Number(text);
+    throw new Error(`its ${part} is no amount (${excerpt(text)}): return a number, a bigint or digits`);
+  };
+  const given = PARTS.filter((part) => !missing.includes(part));
+  return Object.fromEntries(given.map((part) => [part, amountOf(part)])) as Balance;
+}

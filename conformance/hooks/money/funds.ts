@@ -1,0 +1,108 @@
+/** The free funds of an account are the largest amount that `reserve` accepts. So hooks show a balance without any books. */
+import { sleep } from '../../../io/clock.ts';
+import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
+import { SETTLING_MS } from '../trial/retries.ts';
+import { answered } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import type { Account } from './account.ts';
+
+/** Funds count as growing if so many measurements in a row find more. */
+const GROWING_ROUNDS = 3;
+const LARGEST = 2 ** 52;
+const NO_BALANCE = 'the largest amount that reserve accepts is no plain balance';
+const REMEDY = 'A `ledger` can tell, as an option of the test or a field of its file (docs/hooks.md)';
+
+export class Funds {
+  private readonly trial: HooksTrial;
+  private readonly account: Account;
+  private opening = 0;
+
+  constructor(trial: HooksTrial, account: Account) {
+    this.trial = trial;
+    this.account = account;
+  }
+
+  /** A limit for each payment, a fee or a quota is no balance, so plain orders must first move the funds as expected. */
+  async calibrate(): Promise<void> {
+    const { trial, account } = this;
+    /** Funds that others share must not be held. */
+    if ((await trial.driver.lookUpElsewhere(await account.plain('post'))) !== 'absent')
+      throw new NotApplicable('the books are not in FINALITY_DATA_DIR, and no `ledger` shows their balances');
+    const free = await this.measure();
+    this.opening = free + account.spent;
+    if (await this.cover(free + 1)) await this.failIfGrowing(free);
+    /** A limit on all holds of a day looks the same, so nobody is blamed. */
+    if (free > 1 && !(await this.cover(free - 1))) {
+      await sleep(SETTLING_MS);
+      if (!(await this.cover(free - 1)) && (await this.cover(account.amount)))
+        throw new NotReached(
+          `${free} was held and released, and cannot be reserved again: release may not give the funds back. ${REMEDY}`,
+        );
+    }
+    await account.plain('reserve');
+    if (!(await this.areDue())) throw new NotApplicable(NO_BALANCE);
+    trial.driver.beginStory();
+    await account.plain('post');
+    if (await this.areDue()) return;
+    if (await this.areDue(-account.amount))
+      trial.report({ hook: 'post', code: 'hooks/wrong-balance', saw: `after one post, ${await this.mismatch()}` });
+    throw new NotApplicable(NO_BALANCE);
+  }
+
+  async areDue(beside = 0): Promise<boolean> {
+    const amount = this.opening - this.account.spent + beside;
+    return !(await this.cover(amount + 1)) && this.cover(amount);
+  }
+
+  /** Only a multiple of the current amount is the doing of the current orders: a rolling limit gives back older ones. */
+  async mismatch(): Promise<string | undefined> {
+    const { spent, amount } = this.account;
+    const due = this.opening - spent;
+    const free = (await this.areDue()) ? due : await this.measure();
+    if (free === due) return undefined;
+    if (free === 0) throw new NotApplicable('reserve accepts no more orders of one account');
+    const saw = `${free} can be reserved, and ${due} should be free`;
+    if ((free - due) % amount === 0) return `${saw} (each order is for ${amount})`;
+    throw new NotReached(`${saw}, which no order explains. ${REMEDY}`);
+  }
+
+  /** A measurement only reserves and releases. A rolling limit may rise meanwhile, but by no more than was spent. */
+  private async failIfGrowing(first: number): Promise<void> {
+    let free = first;
+    for (let round = 0; round < GROWING_ROUNDS; round++) {
+      const next = await this.measure();
+      if (next <= free) return;
+      free = next;
+    }
+    if (free - first <= this.account.spent) return;
+    this.trial.driver.beginStory();
+    await this.account.plain('release');
+    const saw = `${first} could be reserved, and after further reserves with their releases ${free}. Expected the same funds.`;
+    this.trial.report({ hook: 'release', code: 'hooks/wrong-balance', saw });
+  }
+
+  private async measure(): Promise<number> {
+    let [covered, tooMuch] = [0, 2 ** 12];
+    for (; await this.cover(tooMuch); [covered, tooMuch] = [tooMuch, 4 * tooMuch])
+      if (tooMuch >= LARGEST) throw new NotApplicable('reserve accepts any amount, so it shows no balance');
+    while (tooMuch - covered > 1) {
+      const middle = Math.floor((covered + tooMuch) / 2);
+      if (await this.cover(middle)) covered = middle;
+      else tooMuch = middle;
+    }
+    return covered;
+  }
+
+  /** Hooks need not take such amounts, so no answer here is held against them. */
+  private async cover(amount: number): Promise<boolean> {
+    const { trial, account } = this;
+    if (amount < 1) throw new NotApplicable('the funds of one account are used up');
+    return trial.driver.aside(async () => {
+      const order = account.order(amount);
+      const outcome = await answered(trial, 'reserve', order);
+      if (outcome === 'refused') return false;
+      if ((await answered(trial, 'release', order)) === 'done' && outcome === 'done') return true;
+      throw new NotApplicable(`the hooks give no clear answer for the amount ${amount}, so they show no balance`);
+    });
+  }
+}

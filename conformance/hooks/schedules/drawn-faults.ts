@@ -1,0 +1,57 @@
+/**
+ * The faults that only a schedule from fast-check has: a stop at a statement, and a wait before a post. The named cases try each of
+ * them, so the harness's own search is not offered any.
+ */
+import type { Injector } from '../../../harness/search/injector.ts';
+import type { Heard } from '../../../kit/hooks/wire.ts';
+import type { HookName } from '../../../kit/sink/hooks.ts';
+import { almostExpire, clockOrWhyNot } from '../cases/time.ts';
+import { callWithStop, faultsAt } from '../database/stops.ts';
+import type { HooksClock } from '../time/hooks-clock.ts';
+import type { Order } from '../trial/history.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+
+export const WAIT = { at: 'wait before post#1', fault: 'time-passes' } as const;
+
+export const hasWait = (injector: Injector<string>): boolean => injector.stepsAt(new RegExp(` ${WAIT.at}$`)).length > 0;
+
+export class DrawnFaults {
+  private readonly trial: HooksTrial;
+  private readonly injector: Injector<string>;
+  /** Time passes only once, since all reservations would be over after a second wait. */
+  private wait: { readonly clock: HooksClock; readonly since: number } | undefined;
+
+  private constructor(trial: HooksTrial, injector: Injector<string>, clock: HooksClock | undefined) {
+    this.trial = trial;
+    this.injector = injector;
+    this.wait = clock && { clock, since: clock.now };
+  }
+
+  /** A wait makes further orders, which the assertions of a property without `ledger` or `database` need not expect. */
+  static async begin(trial: HooksTrial, injector: Injector<string>): Promise<DrawnFaults> {
+    const { driver } = trial;
+    const mayWait = hasWait(injector) && trial.canReserve && (driver.accounts ?? driver.fixture.database) !== undefined;
+    const clock = mayWait ? await clockOrWhyNot(trial) : undefined;
+    driver.beginStory();
+    return new DrawnFaults(trial, injector, typeof clock === 'string' ? undefined : clock);
+  }
+
+  /** Makes the call if the schedule stops it at a statement. Both kinds of faults are for the first call of a hook for its key. */
+  async before(hook: HookName, order: Order): Promise<Heard | undefined> {
+    const { trial, injector, wait } = this;
+    if (trial.driver.history.calls.some((each) => each.hook === hook && each.order === order)) return undefined;
+    if (hook === 'post' && wait !== undefined && injector.at(`${order.name} wait before post`, [WAIT.fault])) {
+      this.wait = undefined;
+      await almostExpire(trial, wait.clock, order, wait.since);
+    }
+    const { database } = trial.driver.fixture;
+    const form = new RegExp(`^(${order.name} statement (\\d+) of ${hook})#1$`);
+    const step = injector.stepsAt(form).find(({ fault }) => faultsAt(trial, hook).includes(fault));
+    if (database === undefined || step === undefined) return undefined;
+    const [, call = '', nth] = form.exec(step.at) ?? [];
+    const onStop = (): void => void injector.at(call, [step.fault]);
+    const { called } = await callWithStop(trial, database, [hook, order], { nth: Number(nth), onStop }, step.fault);
+    /** The kit releases a key only when it has given up waiting for its reserve. */
+    return hook === 'reserve' && order.phase.startsWith('releas') ? { outcome: 'unknown' } : called;
+  }
+}

@@ -1,0 +1,239 @@
+/** Calls a vendor's hooks, kills them and reads their books. It records all of that in a history, and judges nothing. */
+import { createHash } from 'node:crypto';
+import type { TrialOptions } from '../../../harness/trial.ts';
+import { preciseTime, sleep } from '../../../io/clock.ts';
+import { Unanswered } from '../../../io/could-not-run.ts';
+import { formOf, hear, type Transport } from '../../../kit/hooks/wire.ts';
+import { type HookCall, type HookName, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
+import { Fixture, type Hooked, inOtherFixture } from '../fixture/fixture.ts';
+import { Accounts, type Charge, CURRENCY, newAccount } from '../money/accounts.ts';
+import type { ProviderServer } from '../provider/provider-server.ts';
+import {
+  type Answered,
+  type Called,
+  type Count,
+  type History,
+  isClear,
+  type Order,
+  type Plan,
+  type Sight,
+} from './history.ts';
+import { isMute, MAX_TRYING_MS, PAUSES_MS, TIMEOUT_MS } from './retries.ts';
+
+const MUTE = 'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';
+
+/** The call of one hook, with the keys that the kit would give it. */
+function callFor(hook: HookName, call: HookCall, canReserve: boolean): HookCall {
+  const { idempotencyKey, reservationId: key, handleId } = call;
+  if (idempotencyKey !== '') return call;
+  if (!canReserve || call.parent !== undefined) return { ...call, idempotencyKey: key, reservationId: '' };
+  if (hook === 'reserve') return { ...call, idempotencyKey: key, reservationReference: '' };
+  return { ...call, idempotencyKey: hook === 'release' ? `release ${key}` : handleId };
+}
+
+export class HooksDriver {
+  readonly history: History = { orders: [], calls: [], events: [] };
+  readonly fixture: Fixture;
+  readonly provider: ProviderServer;
+  /** Null until the first start of a run. */
+  sight: Sight | null;
+  canReverse = false;
+  /** With a ledger, from the start on. */
+  accounts: Accounts | undefined;
+  openCalls = 0;
+  onResponse: (called: Answered) => void = () => {};
+  private readonly hooked: Hooked;
+  private readonly options: TrialOptions;
+  /** Nothing may start the hooks again before their folder is rolled back. */
+  private killing: Promise<void> | undefined;
+
+  /** `options.name` begins the ids of its orders. */
+  constructor(hooked: Hooked, options: TrialOptions, sight: Sight | null, skipsTime: boolean) {
+    this.hooked = hooked;
+    this.options = options;
+    this.sight = sight;
+    this.fixture = (skipsTime ? undefined : options.spare?.take(Fixture)) ?? new Fixture(hooked, options, skipsTime);
+    this.fixture.onDriverError = () => void this.kill();
+    this.provider = this.fixture.provider;
+    this.provider.serve(this.history, () => this.kill());
+  }
+
+  async start(): Promise<void> {
+    this.options.transcript?.keepLog(() => this.fixture.log);
+    await this.fixture.start();
+    this.canReverse = await this.fixture.connection.canReverse();
+    this.accounts ??= this.fixture.ledger && new Accounts(this.fixture.ledger);
+  }
+
+  /** Starts the hooks if they were killed, and gives the new orders their accounts. So none of that is taken for the work of a call. */
+  async prepare(): Promise<void> {
+    await this.killing;
+    await this.fixture.connection.start();
+    await this.accounts?.prepare();
+  }
+
+  /** Hooks without a file may call the test provider or keep their own books. One order shows which. */
+  async findSight(afterCall: (order: Order) => Promise<void>): Promise<Sight> {
+    const { file } = this.hooked.source;
+    if (file !== undefined) return file.provided ? 'mock' : file.own ? 'list' : 'answers';
+    const [order, deadline] = [this.order(), preciseTime() + MAX_TRYING_MS];
+    for (const hook of this.fixture.canReserve ? (['reserve', 'post'] as const) : (['post'] as const))
+      for (const pause of PAUSES_MS) {
+        const { outcome } = await this.ask(hook, order);
+        if (this.history.calls.some(({ sent }) => sent.length > 0)) return 'test provider';
+        await afterCall(order);
+        if (isClear(outcome) || preciseTime() > deadline) break;
+        await sleep(pause);
+      }
+    return 'answers';
+  }
+
+  get callsProvider(): boolean {
+    return this.sight === 'test provider' || this.sight === 'mock';
+  }
+
+  /** Whether a kill would break a call off. */
+  get isInCall(): boolean {
+    return this.killing === undefined && this.history.calls.some(({ endedAt }) => endedAt === undefined);
+  }
+
+  /** A failure shows only what follows. */
+  beginStory(): void {
+    this.history.events.length = 0;
+  }
+
+  /** The calls of this work are left out of the history. */
+  aside<T>(work: () => Promise<T>): Promise<T> {
+    const { events, calls } = this.history;
+    const [eventsBefore, callsBefore] = [events.length, calls.length];
+    return work().finally(() => {
+      events.splice(eventsBefore);
+      calls.splice(callsBefore);
+    });
+  }
+
+  /** Records what a case has brought about, as a sentence. Without an order it concerns all. */
+  note(kind: 'timer' | 'fault' | 'crash', text: string, order?: Order): void {
+    this.history.events.push({ type: 'note', kind, text, order });
+  }
+
+  /** A first order begins a new story. `beside` belongs to the same story. With a ledger, an order without an act or a `charge` gets a new account. */
+  order(beside?: Partial<HookCall>, charge?: Charge): Order {
+    if (beside === undefined) this.beginStory();
+    const { name } = this.options;
+    const number = this.history.orders.length + 1;
+    const amount = 1900 + number;
+    const idOf = (kind: string): string => `${name}.${kind}-${number}`;
+    const call: HookCall = {
+      idempotencyKey: '',
+      reservationId: createHash('sha256').update(`${name} ${number}`).digest('hex').slice(0, 32),
+      reservationReference: '',
+      holdMs: 3_660_000,
+      act: { ...(this.hooked.source.file?.sample ?? { amount, currency: CURRENCY, account: `account-${number}` }) },
+      compositeId: idOf('composite'),
+      childId: idOf('child'),
+      handleId: idOf('handle'),
+      ...beside,
+    };
+    const order: Order = { name: `key-${number}`, call, phase: 'new' };
+    this.history.orders.push(order);
+    this.accounts?.add(order, charge ?? (beside?.act === undefined ? { account: newAccount(), amount } : undefined));
+    return order;
+  }
+
+  /** Records the call and its response. The order's phase says here that the call has begun; `noteAnswer` later says how it has ended. */
+  ask(hook: HookName, order: Order, plan?: Plan): Promise<Answered> {
+    this.openCalls++;
+    return this.recordedCall(hook, order, plan).finally(() => this.openCalls--);
+  }
+
+  private async recordedCall(hook: HookName, order: Order, plan: Plan | undefined): Promise<Answered> {
+    const { fixture, history } = this;
+    const { transcript, power } = this.options;
+    await this.prepare();
+    const [name, phaseBefore] = [hookFor(hook, order.call), order.phase];
+    if (hook === 'post' && order.phase !== 'posted') order.phase = 'posting';
+    if (hook === 'release' && order.phase !== 'released') order.phase = 'releasing';
+    const call = callFor(hook, order.call, fixture.canReserve);
+    transcript?.note('>', { hook: name, fields: Object.fromEntries(new URLSearchParams(formOf(call))) });
+    const send: Transport = (_hook, _call, timeout) => {
+      timeout.addEventListener('abort', () => {
+        called.hasTimedOut = true;
+      });
+      return fixture.connection.send(hook, call, timeout);
+    };
+    const ended = hear(send, hook, call, TIMEOUT_MS);
+    const called: Called = { hook, order, phaseBefore, plan, sent: [], ended };
+    history.calls.push(called);
+    history.events.push({ type: 'call', called });
+    const heard = await ended;
+    called.endedAt = preciseTime();
+    if (hook !== 'lookUp' && isClear(heard.outcome))
+      power?.committed(fixture.dataDir, `${name} answered ${heard.outcome}`);
+    await this.killing;
+    transcript?.note('<', { hook: name, ...heard });
+    const answered = Object.assign(called, heard);
+    history.events.push({ type: 'response', called: answered });
+    this.onResponse(answered);
+    const { file, where } = this.hooked.source;
+    if ((file?.spec.run ?? where).startsWith('stdio:') && isMute(history)) throw new Unanswered(MUTE);
+    return answered;
+  }
+
+  /** What hooks that start in another folder say of this effect. It ends those of this trial, which may have a fixed port. */
+  async lookUpElsewhere({ call }: Order): Promise<Outcome> {
+    if (this.fixture.sharesDatabase) return 'done';
+    await this.fixture.connection.kill();
+    const lookUp = callFor('lookUp', call, this.fixture.canReserve);
+    const ask = ({ connection }: Fixture) => hear(connection.send, 'lookUp', lookUp, TIMEOUT_MS);
+    return (await inOtherFixture(this.hooked, this.fixture.dataDir, ask)).outcome;
+  }
+
+  /** By the provider, else by the program's list, else by what the hooks have said so far. */
+  async count(order: Order): Promise<Count> {
+    const { provider, callsProvider } = this;
+    const seesHolds = callsProvider && provider.books.hasHolds;
+    const listed = seesHolds || order.parent ? undefined : await this.fixture.list?.(order.call);
+    const said = order.phase === 'posting' ? undefined : Number(order.phase === 'posted');
+    return {
+      held: seesHolds ? provider.entriesOf(order, 'held').length : listed?.held,
+      gone: seesHolds ? provider.endedHoldsOf(order).length : listed?.gone,
+      posted: callsProvider ? provider.entriesOf(order, 'stands').length : (listed?.posted ?? said),
+      isInferred: !callsProvider && listed === undefined,
+    };
+  }
+
+  /** The fields of what stands or is held for an order. */
+  async records(order: Order): Promise<readonly unknown[]> {
+    if (!this.callsProvider) return (await this.fixture.list?.(order.call))?.items ?? [];
+    return (['stands', 'held'] as const).flatMap((state) =>
+      this.provider.entriesOf(order, state).map(({ fields }) => fields),
+    );
+  }
+
+  passDay(): void {
+    this.note('timer', 'a day passes');
+    this.provider.books.passDay();
+  }
+
+  /** A call that is open gets no response, and the next one starts the hooks again. */
+  kill(): Promise<void> {
+    this.killing ??= this.killed().finally(() => {
+      this.killing = undefined;
+    });
+    return this.killing;
+  }
+
+  private async killed(): Promise<void> {
+    const { provider, fixture } = this;
+    const { power } = this.options;
+    this.note('crash', `${power ? 'the power is cut: ' : ''}the hooks are killed, and started again`);
+    for (const order of this.history.orders) if (order.phase === 'held') order.outlived = 'a kill';
+    provider.isBeingKilled();
+    await fixture.connection.kill();
+    await power?.afterKill(fixture.dataDir);
+    provider.isDead();
+    await provider.drained();
+    provider.starts();
+  }
+}

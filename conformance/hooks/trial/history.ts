@@ -1,0 +1,113 @@
+/** What the suite keeps of the calls of hooks, and of the requests that these send to their provider. */
+
+import type { CallFault } from '../../../harness/search/faults.ts';
+import type { Heard } from '../../../kit/hooks/wire.ts';
+import { type HookCall, type HookName, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
+import type { TimelineEvent } from '../../../properties/results/timeline.ts';
+import type { Entry } from '../provider/books.ts';
+
+/** One reservation and its effect. */
+export interface Order {
+  readonly name: string;
+  call: HookCall;
+  /** What the kit would know of it. */
+  phase: 'new' | 'held' | 'posting' | 'posted' | 'releasing' | 'released';
+  /** The provider refuses whatever is new for it. */
+  isDeclined?: true;
+  /** Another order competes for its funds, so the hook that takes them may refuse it. */
+  mayLackFundsAt?: HookName;
+  /** Before which statement a call for it or for its rival was stopped, and what happened there, as a sentence. */
+  stop?: string;
+  /** What came between its reserve and its post. */
+  outlived?: 'a kill' | 'a wait';
+  /** The one that the kit would keep: of the first `post` or `lookUp` that was done. */
+  reference?: string;
+  /** The order whose effect it reverses. */
+  parent?: Order;
+}
+
+/** `silence`: no reply comes for seconds. */
+export type Fault = CallFault<'silence'>;
+
+/** The fault that a call's request with this index meets. */
+export type Plan = (index: number, isWrite: boolean) => Fault | undefined;
+
+export interface Sent {
+  readonly path: string;
+  readonly fault: Fault | undefined;
+  readonly isWrite: boolean;
+  readonly changes: { readonly entry: Entry; readonly to: Entry['state']; readonly isOwn: boolean }[];
+  /** A call for another order has sent the same path and key. */
+  readonly isShared: boolean;
+}
+
+export interface Called extends Partial<Heard> {
+  readonly hook: HookName;
+  readonly order: Order;
+  readonly phaseBefore: Order['phase'];
+  readonly plan: Plan | undefined;
+  readonly sent: Sent[];
+  readonly ended: Promise<unknown>;
+  /** In real ms. */
+  endedAt?: number;
+  /** The time for its response was over before one came. */
+  hasTimedOut?: true;
+  /** One of its statements got an error, or lost its connection. */
+  hadStatementFault?: true;
+}
+
+export type Answered = Called & Heard;
+
+export type HistoryEvent =
+  | { readonly type: 'call'; readonly called: Called }
+  | { readonly type: 'response'; readonly called: Answered }
+  /** What became of a request to the provider. */
+  | { readonly type: 'request'; readonly called: Called; readonly kind: TimelineEvent['kind']; readonly text: string }
+  /** A kill, a wait, or a fault before the hooks. */
+  | {
+      readonly type: 'note';
+      readonly order: Order | undefined;
+      readonly kind: TimelineEvent['kind'];
+      readonly text: string;
+    };
+
+export interface History {
+  readonly orders: Order[];
+  /** In the order in which they began. */
+  readonly calls: Called[];
+  /** Only those of the present story. A case has a story for each situation that it brings about. */
+  readonly events: HistoryEvent[];
+  /** When the provider came back after many failures in a row, in real ms. */
+  outageEndedAt?: number;
+}
+
+/** What shows the holds and effects of hooks. */
+export const SIGHTS = ['test provider', 'mock', 'list', 'answers'] as const;
+export type Sight = (typeof SIGHTS)[number];
+
+export const isClear = (outcome: Outcome): boolean => outcome !== 'unknown' && outcome !== 'not now';
+
+/** The hook that was called, as docs/hooks.md spells it. */
+export const nameOf = ({ hook, order }: Called): string => hookFor(hook, order.call).toLowerCase();
+
+/** Keeps of an answer what the kit would. */
+export function noteAnswer({ hook, order, outcome, reference }: Answered): void {
+  if (hook === 'release' && (outcome === 'done' || outcome === 'absent')) order.phase = 'released';
+  if (outcome !== 'done') return;
+  if (hook === 'reserve' && order.phase === 'new')
+    Object.assign(order, { phase: 'held', call: { ...order.call, reservationReference: reference ?? '' } });
+  if (hook === 'post' || hook === 'lookUp')
+    Object.assign(order, { phase: 'posted', reference: order.reference ?? reference ?? '' });
+}
+
+/** The holds and effects that stand for an order. Undefined if they cannot be seen. */
+export interface Count {
+  readonly held: number | undefined;
+  readonly posted: number | undefined;
+  /** Holds that have ended. */
+  readonly gone?: number | undefined;
+  /** No books were read: it follows from the responses so far. */
+  readonly isInferred?: boolean;
+  /** What `list` shows of them. */
+  readonly items?: readonly unknown[];
+}

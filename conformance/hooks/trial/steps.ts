@@ -1,0 +1,73 @@
+/** The ways that an order takes, which the cases are made of. */
+import { sleep } from '../../../io/clock.ts';
+import { NotJudged } from '../../../io/could-not-run.ts';
+import type { HookCall, HookName, Outcome } from '../../../kit/sink/hooks.ts';
+import { noteAnswer, type Order } from './history.ts';
+import { type Breach, PHASE_AFTER } from './judge.ts';
+import { PAUSES_MS } from './retries.ts';
+import type { HooksTrial } from './trial.ts';
+
+/** A new order that is ready for its post. */
+export async function held(trial: HooksTrial, beside?: Partial<HookCall>): Promise<Order> {
+  const order = trial.driver.order(beside);
+  if (trial.canReserve) await trial.finish('reserve', order);
+  return order;
+}
+
+export async function posted(trial: HooksTrial): Promise<Order> {
+  return ended(trial, await held(trial), 'post');
+}
+
+/** Takes an order to its end. Then all requests that were on their way arrive, and must change nothing. */
+export async function ended(trial: HooksTrial, order: Order, hook: 'post' | 'release'): Promise<Order> {
+  if (order.phase !== (hook === 'post' ? 'posted' : 'released')) await trial.finish(hook, order);
+  await trial.driver.provider.deliverLate();
+  await trial.review(order);
+  await trial.money.afterCalls();
+  return order;
+}
+
+/** Calls until the hook is done or has refused, as the kit would. No answer is judged. */
+export async function answered(trial: HooksTrial, hook: HookName, order: Order): Promise<Outcome> {
+  const isDone = (): boolean => order.phase === PHASE_AFTER[hook];
+  for (const pause of [...PAUSES_MS, 0]) {
+    if (hook === 'post' && order.phase === 'posting') noteAnswer(await trial.driver.ask('lookUp', order));
+    if (isDone()) return 'done';
+    const called = await trial.driver.ask(hook, order);
+    noteAnswer(called);
+    if (isDone()) return 'done';
+    if (called.outcome === 'refused') return 'refused';
+    await sleep(pause);
+  }
+  return 'unknown';
+}
+
+const POST_SHOWS_NO_HOLDS =
+  'post is done even for a released key that never had a hold, so the test cannot see whether release ends a hold. Let post answer refused unless its key is held or posted, or show the books with "list" in an effects file';
+
+/** Posts a new key after its release. `wasHeld`: it is reserved first. A release that has made the effect itself does not count. */
+function postsReleasedKey(trial: HooksTrial, wasHeld: boolean): Promise<boolean> {
+  const { driver } = trial;
+  return driver.aside(async () => {
+    const order = driver.order({});
+    if (wasHeld) await answered(trial, 'reserve', order);
+    await answered(trial, 'release', order);
+    const isPosted = (await driver.ask('lookUp', order)).outcome === 'done';
+    return !isPosted && (await driver.ask('post', order)).outcome === 'done';
+  });
+}
+
+/**
+ * Where holds cannot be seen, a post shows whether one is left. The kit never makes that call, so `post` need not expect it. Before
+ * `release` alone is blamed, two controls must show that `post` does tell a released key from a held one.
+ */
+export async function expectReleased(trial: HooksTrial, order: Order, code: Breach['code']): Promise<void> {
+  if ((await trial.review(order)).held !== undefined) return;
+  const called = await trial.driver.ask('post', order);
+  if (called.outcome !== 'done') return;
+  if (await postsReleasedKey(trial, false)) throw new NotJudged(POST_SHOWS_NO_HOLDS);
+  const isInDoubt = await postsReleasedKey(trial, true);
+  const got = `post(${order.name}) succeeded after release(${order.name})`;
+  const saw = `${got}${isInDoubt ? '' : ', so a hold still existed'}. Expected "refused".`;
+  trial.report({ hook: 'release', code: isInDoubt ? 'hooks/posted-after-release' : code, saw }, called);
+}

@@ -1,0 +1,80 @@
+/** The options `ledger` and `database` on MariaDB, with a login that may only read and write its own tables. */
+import { join } from 'node:path';
+import mysql from 'mysql2/promise';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { StartedServer } from '../../../../conformance/hooks/database/started-server.ts';
+import { type Ledger, runConformance } from '../../../../index.ts';
+import { expectCaught, MYSQL_BUGS } from '../ledger-bugs.ts';
+import { PROGRAMS } from '../run.ts';
+
+const { createHooks, SCHEMA } = await import(join(PROGRAMS, 'mysql-wallet.mjs'));
+const vendors = new StartedServer({ kind: 'mysql' }, false);
+const pools = new Map<string, mysql.Pool>();
+let database: string;
+
+async function resultAt(url: string, sql: string, ...values: unknown[]) {
+  const pool = pools.get(url) ?? mysql.createPool(url);
+  pools.set(url, pool);
+  return Object((await pool.query(sql, values))[0]);
+}
+
+const ledger: Ledger = {
+  open: async ({ databaseUrl, funds }) =>
+    (await resultAt(databaseUrl, 'INSERT INTO accounts (free) VALUES (?)', funds)).insertId,
+  balance: async ({ databaseUrl, account }) =>
+    (await resultAt(databaseUrl, 'SELECT free FROM accounts WHERE id = ?', account))[0],
+};
+
+beforeAll(async () => {
+  const [account, name] = [await vendors.server.account(), await vendors.server.emptyDatabase()];
+  const admin = await vendors.server.engine.connect(account, name);
+  const grant = `GRANT SELECT, INSERT, UPDATE ON ${name}.* TO shop@localhost IDENTIFIED BY 'p@ss/w0rd'`;
+  for (const sql of [...SCHEMA, grant]) await admin.rows(sql);
+  await admin.close();
+  database = `mysql://shop:p%40ss%2Fw0rd@localhost/${name}?socketPath=${Object(account.address).path}`;
+});
+afterEach(() => void vi.unstubAllEnvs());
+afterAll(async () => {
+  for (const pool of pools.values()) await pool.end();
+  await vendors.end();
+});
+
+test('the right wallet passes, although its job and its server have different clocks', async () => {
+  const { ok, text, result } = await runConformance('hooks', createHooks, { database, ledger });
+  expect([ok, text], text).toEqual([true, expect.stringContaining('24 passed')]);
+  expect(result.unseen).toContainEqual(expect.stringContaining('such as now(), which was not moved'));
+});
+
+test.each(Object.entries(MYSQL_BUGS))('%s', (name, bug) => {
+  vi.stubEnv('BUG', name);
+  return expectCaught(bug, (cases) => runConformance('hooks', createHooks, { database, ledger, cases }));
+});
+
+/** Its balance may be seen to lag, and then a post finds the reservation first. So the reason is one of two. */
+test('a commit that is not awaited gets its fault after the response', async () => {
+  vi.stubEnv('BUG', 'commit-not-awaited');
+  const { result } = await runConformance('hooks', createHooks, {
+    database,
+    ledger,
+    cases: ['hooks-release-statements'],
+  });
+  expect(result.cases[0]?.failed).toEqual([
+    { clause: 'HOOK-RELEASE', saw: expect.stringContaining('before "COMMIT"') },
+  ]);
+});
+
+test('a server that the test starts moves with the hooks, and is back in real time afterwards', async () => {
+  const aheadHours: number[] = [];
+  const began = Date.now();
+  const setup = async ({ databaseUrl = '' }) => {
+    for (const sql of SCHEMA) await resultAt(databaseUrl, sql);
+  };
+  const always = async ({ databaseUrl = '' }) => {
+    const [{ now }] = await resultAt(databaseUrl, 'SELECT unix_timestamp() AS now');
+    aheadHours.push(Math.round((now - began / 1000) / 3600));
+  };
+  const options = { database: { kind: 'mysql', setup }, ledger, always, cases: ['hooks-time'], runs: 1 } as const;
+  const { ok, text } = await runConformance('hooks', createHooks, options);
+  expect(ok, text).toBe(true);
+  expect(aheadHours.filter((hours, at) => hours !== aheadHours[at - 1])).toEqual([0, 1, 26, 0]);
+});

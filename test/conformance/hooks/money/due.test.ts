@@ -1,0 +1,60 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import {
+  balanceIn,
+  differenceOf,
+  dueOf,
+  type Position,
+  positionAfter,
+} from '../../../../conformance/hooks/money/due.ts';
+
+const after = (responses: string): Position =>
+  responses.split(', ').reduce<Position>(
+    (position, response) => {
+      const [hook, ...words] = response.split(' ');
+      return positionAfter(position, Object({ hook, outcome: words.join(' ') }));
+    },
+    { amount: 30, state: 'none' },
+  );
+
+test.each([
+  ['reserve done, reserve unknown', 'held'],
+  ['reserve not now', 'none'],
+  ['reserve unknown, reserve not now', 'in doubt'],
+  ['reserve unknown, release done, reserve done', 'released'],
+  ['release unknown, reserve done', 'in doubt'],
+  ['reserve done, post unknown, lookUp absent', 'in doubt'],
+  ['reserve done, post unknown, lookUp done, reserve done', 'paid'],
+])('after %s the money is %s', (responses, expected) => {
+  const { state, doubt } = after(responses);
+  expect(doubt === undefined ? state : 'in doubt').toBe(expected);
+});
+
+test('what is due adds up to the funds, and is read back in every form that a driver returns', () => {
+  const position = fc.record({ amount: fc.nat(1_000), state: fc.constantFrom('none', 'held', 'paid', 'released') });
+  const form = fc.constantFrom<(amount: number) => unknown>(
+    Number,
+    BigInt,
+    String,
+    (amount) => amount.toFixed(2),
+    (amount) => amount || null,
+  );
+  fc.assert(
+    fc.property(fc.array(position), form, (positions, written) => {
+      const { free, held = 0, paid = 0 } = dueOf(50_000, positions);
+      expect(free + held + paid).toBe(50_000);
+      const found = balanceIn({ free: written(free), held: written(held), paid: written(paid) });
+      expect(differenceOf(found, { free, held, paid })).toBeUndefined();
+      expect(differenceOf(found, { free, held: held + 1 })).toBe(
+        `has free ${free}, held ${held}. Expected free ${free}, held ${held + 1}`,
+      );
+    }),
+  );
+});
+
+test.each([
+  [undefined, 'no field free'],
+  [[{ free: 1 }], 'one object'],
+  [{ free: 1, hold: 0 }, 'call that held'],
+  [{ free: '$1.00' }, 'no amount'],
+])('%j is no balance', (value, why) => expect(() => balanceIn(value)).toThrow(why));

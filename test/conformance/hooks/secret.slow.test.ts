@@ -1,0 +1,56 @@
+/** Hooks over HTTP can tell the sidecar from any other process of the machine. */
+import { execSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { connect, sourceOf } from '../../../kit/hooks/open.ts';
+import { formOf, hear } from '../../../kit/hooks/wire.ts';
+import { fullRows } from '../../level.ts';
+import { CALL, opened, served } from './opened.ts';
+
+const starter = (file: string): string =>
+  `'${fileURLToPath(new URL(`../../../starters/hooks/${file}`, import.meta.url))}'`;
+const PAYMENT = { ...CALL, act: { amount: 1, currency: 'EUR', account: 'one' } };
+
+test('each start has a secret of its own, which is hidden where the hooks print it', async () => {
+  const program = `const secret = process.env.FINALITY_HOOKS_SECRET;
+    console.error("mine is", secret);
+    require("http").createServer((request, response) =>
+      response.writeHead(request.headers["finality-secret"] === secret ? 200 : 401, { reference: secret }).end(),
+    ).listen(process.env.PORT, "127.0.0.1")`;
+  const printed = vi.fn();
+  const { send, kill } = connect(sourceOf(`node -e '${program}'`), { printed });
+  onTestFinished(kill);
+  const first = await hear(send, 'lookUp', CALL, 60_000);
+  await kill();
+  const second = await hear(send, 'lookUp', CALL, 60_000);
+  const proven = { outcome: 'done', reference: expect.stringMatching(/^[0-9a-f]{48}$/) };
+  expect([first, second]).toEqual([proven, proven]);
+  expect(first.reference).not.toBe(second.reference);
+  await vi.waitFor(() => expect(printed.mock.calls.join('')).toBe('mine is ***\n'.repeat(2)));
+});
+
+test("hooks that run already get the secret of the sidecar's own environment", async () => {
+  vi.stubEnv('FINALITY_HOOKS_SECRET', 'agreed');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const url = await served(({ headers }, response) =>
+    response.writeHead(headers['finality-secret'] === 'agreed' ? 200 : 401).end(),
+  );
+  expect(await (await opened(url)).lookUp(CALL)).toMatchObject({ outcome: 'done' });
+});
+
+test.each([
+  `python3 ${starter('hooks.py')}`,
+  `node --import tsx ${starter('hooks.ts')}`,
+  ...fullRows([`java ${starter('Hooks.java')}`, `go run ${starter('hooks.go')}`]),
+])('a starter obeys only the sidecar: %s', async (command) => {
+  /** With an empty cache, Go may compile for longer than a start may take. */
+  if (command.startsWith('go run')) execSync(command.replace('go run', 'go build -o /dev/null'));
+  const provider = vi.fn((_, response) => response.writeHead(201).end());
+  const { send, start, kill } = connect(sourceOf(command), { providerUrl: await served(provider) });
+  onTestFinished(kill);
+  const url = await start();
+  for (const headers of [{}, { 'finality-secret': '' }, { 'finality-secret': 'a guess' }])
+    expect((await fetch(`${url}/post`, { method: 'POST', headers, body: formOf(PAYMENT) })).status).toBe(401);
+  expect(provider).not.toHaveBeenCalled();
+  expect(await hear(send, 'post', PAYMENT, 60_000)).toMatchObject({ outcome: 'done' });
+});
