@@ -24,6 +24,8 @@ const GENERATORS = new Map<string, string>([
   ['signed-examples', 'tsx scripts/sign-examples.ts'],
   script('history'),
   script('surface'),
+  script('types'),
+  script('draws'),
 
   script('trial'),
   script('caught-programs'),

@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
+import { isLess } from '../../reports/policy/policy.ts';
 
 /** The version of each release, by its commit. */
 export const VERSION_OF = {
@@ -14,9 +15,13 @@ export const VERSION_OF = {
   '54ba82cd': '0.5.0',
   '170d170e': '0.6.0',
   '57b791fc': '0.7.0',
+  e59c3cc5: '0.8.0',
 } as const;
 export type Release = keyof typeof VERSION_OF;
 export const RELEASES = Object.keys(VERSION_OF) as readonly Release[];
+
+export const releasesSince = (version: string): readonly Release[] =>
+  RELEASES.filter((release) => !isLess(VERSION_OF[release], version));
 
 /** The text of each file by its path. */
 export function storedFiles(release: Release): ReadonlyMap<string, string> {

@@ -1,0 +1,14 @@
+/** `npm run generate -- draws [BUILT]` adds the golden values of new arbitraries, from the sources or from a built checkout. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { ARBITRARIES, type Draws, drawsOf, GOLDEN_DRAWS, type Library } from '../../test/released/draws.ts';
+
+const [built] = process.argv.slice(2);
+const entryPoint =
+  built === undefined ? '../../runs/fast-check/index.ts' : resolve(built, 'dist/runs/fast-check/index.js');
+const library: Library = await import(entryPoint);
+
+const golden: Record<string, Draws> = JSON.parse(readFileSync(GOLDEN_DRAWS, 'utf8'));
+for (const [name, arbitraryOf] of Object.entries(ARBITRARIES)) golden[name] ??= drawsOf(arbitraryOf(library));
+const lines = Object.entries(golden).map(([name, draws]) => `  ${JSON.stringify(name)}: ${JSON.stringify(draws)}`);
+writeFileSync(GOLDEN_DRAWS, `{\n${lines.join(',\n')}\n}\n`);
