@@ -4,12 +4,16 @@ import { setImmediate } from 'node:timers/promises';
 import { Command } from 'commander';
 import type { Draft } from '../../model/composite/draft.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
+import type { TestForm } from '../../properties/results/test-form.ts';
 import { COMPOSITE_THEOREMS, type Theorem } from '../../properties/theorems.ts';
 import { withOptions } from '../../reports/index.ts';
+import { classified, type PlanOf } from '../../reports/policy/plan-members.ts';
 import { claimLine, claimRunLines, DISHONEST_COORDINATOR, departuresText } from '../../reports/text/claims.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
+import { formOf } from '../../runs/fingerprints/test-form.ts';
 import { acceptedFrom } from '../../runs/inputs/accepted.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
+import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { boundsFrom } from '../../runs/inputs/exploration.ts';
 import { nameWith, type SettingOptions } from '../../runs/inputs/settings.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
@@ -92,7 +96,9 @@ Examples:
 interface Comparison {
   /** What the record says was asked. */
   readonly drafts: readonly object[];
-  readonly plan: object;
+  readonly plan: PlanOf<'comparison'>;
+  /** The task or the workflow on which the drafts are compared. */
+  readonly test?: TestForm;
   readonly theorems: readonly Theorem[];
   /** The ids of all properties that are compared. */
   readonly properties: readonly string[];
@@ -125,12 +131,13 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
         ...read.flatMap(({ open }) => Object.keys(open?.properties ?? {})),
       ],
       drafts: drafts.map((draft) => ({ draft: draft.name, written: writtenIn(new CompositeSystem(draft)) })),
-      plan: { children, ...(allowed && { bounds: allowed }) },
+      plan: classified('comparison', { children, ...(allowed && { bounds: allowed }) }),
       stages: (runner, how) => compositeStages(runner, drafts, { ...how, allowed }),
     };
   }
   refuseIdle(options, 'drafts of the delegation gate or of sagas', (option) => option === 'children');
   const { drafts, settings, theorems } = families;
+  const { task, plan: workflow } = Object(settings[0]);
   return {
     isSmall: false,
     theorems,
@@ -139,7 +146,8 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
       draft: draft.name,
       written: writtenIn({ sent: draft.written ? draft : draft.name }),
     })),
-    plan: { settings },
+    plan: classified('comparison', { settings }),
+    test: formOf({ '--on': options.on === undefined ? 'the built-in examples' : (task ?? workflow) }),
     stages: (runner, how) => familyStages(runner, families, how),
   };
 }
@@ -155,7 +163,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
     return compareSystems(systems, given.maxStates === undefined ? undefined : mostStates, options);
   }
   refuseIdle(given, 'drafts', (option) => option === 'set');
-  const { drafts, plan, stages, theorems, properties, isSmall } = comparisonOf(a, b, children, options);
+  const { drafts, plan, test, stages, theorems, properties, isSmall } = comparisonOf(a, b, children, options);
   const workers = isSmall && options.workers === undefined ? 1 : mostWorkers;
   const acceptance =
     options.accept === undefined ? {} : { accepted: acceptedFrom(options.accept, properties, theorems) };
@@ -163,7 +171,8 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
     ...[b, a].flatMap((draft) => filesOfOptions({ draft })),
     ...(options.on === undefined ? [] : [options.on]),
   ];
-  const run = new OpenRun(headerOf('comparison', files, { drafts, ...plan, ...acceptance, mostStates }), options);
+  const asked = { drafts, ...(isDraftFile(b) && { draftFile: b }), ...plan, ...acceptance, mostStates };
+  const run = new OpenRun({ ...headerOf('comparison', files, asked), test }, options);
   const started = performance.now();
   /** With `--json`, standard output has only the result. */
   const say = options.json === true ? note : print;

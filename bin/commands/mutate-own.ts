@@ -4,6 +4,7 @@ import { SystemRefused } from '../../model/system/model.ts';
 import { systemPieces } from '../../model/system/pieces.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { mutationMatrixText } from '../../reports/index.ts';
+import { classified, type PlanOf } from '../../reports/policy/plan-members.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { formOfSystem } from '../../runs/fingerprints/system-form.ts';
 import { orThrow, usageError } from '../../runs/input-error.ts';
@@ -55,14 +56,14 @@ function mutantsOf(
   file: string,
   mostStates: number,
   isPatient: boolean,
-): Mutants & { readonly plan: object; readonly test: TestForm | undefined } {
+): Mutants & { readonly plan: PlanOf<'matrix'>; readonly test: TestForm | undefined } {
   const settings = { symmetry: true, mostStates, mostBytes: Number.POSITIVE_INFINITY };
   const own = ownFrom(file);
   if (own instanceof ProtocolSystem) {
     const { whole, incomplete } = piecesFrom(file);
     const plan = { participants: whole.sent.protocol.participants };
     return {
-      plan,
+      plan: classified('matrix', plan),
       test: formOfSystem(whole),
       ...protocolMutants(whole, incomplete, { ...settings, ...plan, deadMessages: true }),
     };
@@ -76,7 +77,7 @@ function mutantsOf(
   };
   const pieces = [...systemPieces(own.definition, whole.compiled.model).keys()];
   return {
-    plan: { written: own.digest },
+    plan: classified('matrix', { written: own.digest }),
     test: formOfSystem(whole),
     ...systemMutants(whole, pieces, without, { ...settings, isPatient }),
   };

@@ -1,134 +1,31 @@
-/** How hard a run has tried, read from its plan and its facts, and in what that falls short of a policy. */
+/** How hard a run has tried, and in what that falls short of a policy. `plan-members.ts` classifies the options. */
 
-import * as z from 'zod';
-import { type Effort, effortSchema, SCENARIO_LIMITS, SEEDED_RUNS } from '../../properties/results/effort.ts';
+import { type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { nearestText } from '../../properties/results/unknown-name.ts';
-import { DEPTH_FACT, PLANNED, RANDOM_FACT } from '../run/about.ts';
 import type { RunRecord } from '../run/index.ts';
-
-/** The members of plans that say something about effort. Each kind of run has some of them. */
-const planSchema = z
-  .object({
-    effort: effortSchema,
-    depth: z.number(),
-    runs: z.number().nullable(),
-    probe: z.string().nullable(),
-    corpus: z.array(z.unknown()),
-    only: z.array(z.unknown()).nullable(),
-    isPruned: z.boolean(),
-    samples: z.number(),
-    scenarios: z.array(z.looseObject({ faults: z.record(z.string(), z.number()).optional() })),
-    settings: z
-      .object({
-        runs: z.number(),
-        participants: z.number(),
-        deadlock: z.boolean(),
-        closure: z.union([z.boolean(), z.string(), z.object({ kind: z.string() })]),
-      })
-      .partial(),
-  })
-  .partial();
-type Plan = z.infer<typeof planSchema>;
-
-type Amount = readonly [name: string, value: number | undefined];
-
-const SHARE = 'percent of the planned schedules played';
+import { SHARE } from './member-efforts.ts';
+import { type Members, PLAN_MEMBERS } from './plan-members.ts';
 
 export function effortOf(record: RunRecord): Effort {
-  const { test } = record.header;
-  return { ...effortOfPlan(record), ...(test && { tests: [test] }) };
+  const { kind, plan, test } = record.header;
+  const ofPlan = effortsOfMembers(PLAN_MEMBERS[kind], plan, record).reduce(combined, {});
+  return tidy({ ...ofPlan, ...(test && { tests: [test] }) });
 }
 
-function effortOfPlan(record: RunRecord): Effort {
-  const plan = planSchema.safeParse(record.header.plan).data ?? {};
-  switch (record.header.kind) {
-    case 'conformance':
-      return plan.isPruned === undefined ? effortOfSuite(plan, record) : effortOfEffects(plan, record);
-    case 'main':
-    case 'campaign':
-      return effortOfCampaign(plan, record);
-    case 'verification':
-      return effortOfExploration(plan);
-    case 'proof':
-      return tidy(plan.effort ?? {});
-    default:
-      return {};
-  }
-}
-
-function effortOfSuite({ effort, runs, depth, probe, corpus = [] }: Plan, record: RunRecord): Effort {
-  const hasSearch = runs !== 0 && depth !== undefined && numberOf(record, RANDOM_FACT) !== undefined;
-  const amounts: readonly Amount[] = [
-    ['depth', hasSearch ? depth : undefined],
-    [SHARE, hasSearch ? percentPlayed(record, RANDOM_FACT) : undefined],
-    ['saved schedules', corpus.length || undefined],
-  ];
-  return extended(effort, amounts, typeof probe === 'string' ? ['--probe'] : []);
-}
-
-/** A record without the effort of its file does not say how many schedules were planned either. */
-function effortOfEffects({ effort, depth = 0, only, corpus, isPruned, samples }: Plan, record: RunRecord): Effort {
-  if (Array.isArray(only)) return extended(effort, [['saved schedules', only.length]], []);
-  const shares = Array.from(
-    { length: effort === undefined ? 0 : depth },
-    (_, index): Amount => [`${SHARE} at depth ${index + 1}`, percentPlayed(record, `${DEPTH_FACT} ${index + 1}`)],
-  );
-  const amounts: readonly Amount[] = [
-    ['depth', depth],
-    ...shares,
-    ['samples at depth 3', samples || undefined],
-    ['saved schedules', corpus?.length],
-  ];
-  return extended(effort, amounts, isPruned === false ? ['--all'] : []);
-}
-
-/** A scenario file keeps its name when its faults are changed. A protocol lists its own faults among the facts. */
-function effortOfCampaign({ scenarios = [] }: Plan, { about }: RunRecord): Effort {
-  const amounts = scenarios.flatMap((scenario): readonly Amount[] => [
-    ...Object.entries(scenario.faults ?? {}).map(([name, weight]): Amount => [`faults.${name}`, weight]),
-    ...SCENARIO_LIMITS.map((name): Amount => [name, Number(scenario[name])]),
-  ]);
-  const highest = new Map<string, number>();
-  for (const [name, value = 0] of amounts) if (value > (highest.get(name) ?? 0)) highest.set(name, value);
-  const faults = about.flatMap(({ name }) => (name.startsWith('struck: ') ? [name.replace('struck:', 'fault')] : []));
-  return extended(undefined, [...highest], faults);
-}
-
-/** The bounds on faults are facts, and a policy has them among its `atLeast`. */
-function effortOfExploration({ settings: { runs, participants, deadlock, closure = false } = {} }: Plan): Effort {
-  const scope = typeof closure === 'object' ? closure.kind : closure;
-  const judged = scope === false || scope === 'left out' ? [] : ['closure'];
-  const amounts: readonly Amount[] = [
-    [SEEDED_RUNS, runs || undefined],
-    ['participants', participants],
-  ];
-  const flags = [
-    ...(scope === 'within the bounds' ? ['--liveness'] : []),
-    ...(deadlock === true ? ['--deadlock'] : []),
-  ];
-  return extended(undefined, amounts, [...judged, ...flags]);
-}
-
-const numberOf = ({ about }: RunRecord, name: string): number | undefined => {
-  const value = about.find((fact) => fact.name === name)?.value;
-  return typeof value === 'number' ? value : undefined;
-};
-
-/** Rounded down, so that 100 means all of them. */
-function percentPlayed(record: RunRecord, fact: string): number {
-  const [played, planned] = [numberOf(record, fact), numberOf(record, `${fact}${PLANNED}`)];
-  if (played === undefined) return 0;
-  return planned === undefined ? 100 : Math.floor((100 * played) / planned);
-}
-
-function extended(effort: Effort | undefined, amounts: readonly Amount[], means: readonly string[]): Effort {
-  const known = amounts.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]));
-  return tidy({
-    ...effort,
-    atLeast: { ...Object.fromEntries(known), ...effort?.atLeast },
-    with: [...means, ...(effort?.with ?? [])],
+function effortsOfMembers(members: Members, plan: unknown, record: RunRecord): readonly Effort[] {
+  return Object.entries(members).flatMap(([name, treatment]) => {
+    const value: unknown = Object(plan)[name];
+    if ('members' in treatment) return effortsOfMembers(treatment.members, value, record);
+    return 'effortOf' in treatment ? [treatment.effortOf(value, record)] : [];
   });
 }
+
+const combined = (a: Effort, b: Effort): Effort => ({
+  atLeast: { ...a.atLeast, ...b.atLeast },
+  atMost: { ...a.atMost, ...b.atMost },
+  with: [...(a.with ?? []), ...(b.with ?? [])],
+  without: a.without === undefined ? b.without : [...a.without, ...(b.without ?? [])],
+});
 
 /** An empty `without` stays, because it says that no fault may be left out. */
 const tidy = ({ atLeast = {}, atMost = {}, with: means = [], without, tests }: Effort): Effort => ({

@@ -91,7 +91,9 @@ export function isMeant({ kind, facts }: Evidence, record: RunRecord): boolean {
 export function isOfTheSame(a: RunRecord, b: RunRecord): boolean {
   const { kind } = a.header;
   const telling = factsOf(a).filter(({ name }) => TELLING[kind].facts.test(name) && !TOLD.test(name));
-  return b.header.kind === kind && telling.every(({ name, value }) => hasFact(b, name, value));
+  /** A draft may have two names, of which one is enough. */
+  const isShared = ({ name }: Named) => telling.some((fact) => fact.name === name && hasFact(b, name, fact.value));
+  return b.header.kind === kind && telling.every(isShared);
 }
 
 const hasFact = (record: RunRecord, name: string, value: string | number): boolean =>
@@ -107,13 +109,19 @@ const fits = ({ name, value }: Named, asked: string): boolean =>
  */
 export function factsOf({ header, about }: RunRecord): readonly Named[] {
   const place = { name: 'folder', value: folderOf(header) };
-  if (header.kind !== 'conformance') return [...about, place];
+  if (header.kind !== 'conformance') return [...about, ...draftFileOf(header), place];
   const planned = Object.entries(header.plan ?? {}).flatMap(([name, value]) =>
     /^(target|role|level)$/.test(name) ? [{ name, value }] : [],
   );
   const level = planned.some(({ name }) => name === 'level') ? [] : [{ name: 'level', value: 'MUST' }];
   const facts = about.length > 0 ? about : [...planned, ...level];
   return [...facts, ...(facts.some(isRole) ? [] : [{ name: 'role', value: 'sink' }]), place];
+}
+
+/** A report calls a draft file that changes no machine by the draft that it extends. A policy asks for the file, whatever it changes. */
+function draftFileOf({ plan }: RunRecord['header']): readonly Named[] {
+  const { draftFile } = Object(plan);
+  return typeof draftFile === 'string' ? [{ name: 'draft', value: draftFile }] : [];
 }
 
 const isRole = ({ name }: Named): boolean => name === 'role';
@@ -167,7 +175,9 @@ function evidenceOf(run: RunRecord): Evidence {
   /** Leaves out empty facts, because a target that never answered could not report them. */
   const those = (pattern: RegExp) =>
     Object.fromEntries(
-      run.about.filter(({ name, value }) => pattern.test(name) && value !== '').map(({ name, value }) => [name, value]),
+      [...run.about, ...draftFileOf(run.header)]
+        .filter(({ name, value }) => pattern.test(name) && value !== '')
+        .map(({ name, value }) => [name, value]),
     );
   return {
     name: [

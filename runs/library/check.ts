@@ -51,7 +51,13 @@ export async function check(trace: TraceInput, options: CheckOptions = {}): Prom
   const result = { ...checked, ...withOptions(flags) };
   const [files, build] = path === undefined ? [[], 'unknown' as const] : [[path], 'files' as const];
   const draftFiles = asked === undefined || asked.definition !== undefined ? [] : filesOfOptions({ draft: asked.name });
-  const plan = { trace: name, trust, named, ...(draft !== undefined && { draft: draft.name }) };
+  const plan = {
+    trace: name,
+    trust,
+    named,
+    ...(draft !== undefined && { draft: draft.name }),
+    ...(rogueCoordinator && { rogueCoordinator }),
+  };
   const run = openRun(headerOf('trace', [...files, ...draftFiles], plan, null, build), options);
   return finish(run, { kind: 'trace', result }, (paint, isVerbose) => traceText(result, paint, isVerbose), options);
 }

@@ -10,6 +10,7 @@ import type { ConformanceLevel } from '../../properties/results/result.ts';
 import type { RunHeader } from '../../reports/index.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
 import { filesOfCommand, filesOfFile, filesOfTarget } from '../fingerprints/target-files.ts';
+import { shortDigest } from '../fingerprints/test-form.ts';
 import { orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, choiceFrom, filesOf, integerFrom, scheduleFrom } from '../inputs/documents.ts';
@@ -103,12 +104,18 @@ export function planned(
   return {
     plan,
     header(ofTarget) {
-      const means = [...meansIn(options), ...(ofTarget?.with ?? [])];
+      const means = [...meansIn(options), ...orderOf(role, options), ...(ofTarget?.with ?? [])];
       const effort = ofTarget === undefined && means.length === 0 ? {} : { effort: { ...ofTarget, with: means } };
       const named = { files: [...files, ...filesOfOptions(options)], program: [...own.program, ...sources] };
       return headerOfTest(named, { ...recorded, ...effort }, shard, unnamedBuild);
     },
   };
+}
+
+/** An agent that is told to do less has less to undo. The order may hold a secret, so a policy gets only its digest. */
+function orderOf({ name }: Role, { order }: ConformanceOptions): readonly string[] {
+  if (name !== 'agent') return [];
+  return [order === undefined ? 'the default --order' : `the --order with the digest ${shortDigest(order)}`];
 }
 
 const MAX_DEPTH = 8;

@@ -14,6 +14,7 @@ import type { AnyAct } from '../../kit/sink/hooks.ts';
 import type { WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { withOptions } from '../../reports/index.ts';
+import { classified } from '../../reports/policy/plan-members.ts';
 import { FAILURES } from '../files.ts';
 import { hasNoProgram, NO_PROGRAM } from '../fingerprints/absent-program.ts';
 import { formOfScripts } from '../fingerprints/script-form.ts';
@@ -195,7 +196,7 @@ export class ConformanceRun {
     const test = probe === undefined ? ofFile : { ...ofFile, ...formOfScripts({ probe, run }) };
     const header = this.planned.header(target?.effort);
     const { suiteId, testFile } = this.place ?? {};
-    const plan = { ...Object(header.plan), ...(suiteId !== undefined && { suiteId }) };
+    const plan = { ...Object(header.plan), ...classified('conformance', suiteId === undefined ? {} : { suiteId }) };
     const artifact = header.artifact ?? (testFile === undefined ? null : nameOfFile(testFile));
     this.record = openTest({ ...header, artifact, plan, test }, options, `${shown} is still the same ${role.name}`);
     if (this.place !== undefined) this.record.mayBeCutShort();

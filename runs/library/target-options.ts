@@ -36,7 +36,7 @@ export const commandsIn = (options: TargetOptions): readonly string[] => {
 
 /** The flags that let the harness bring about more faults, or judge more. */
 export const meansIn = (options: TargetOptions): readonly string[] => [
-  ...VALUED.filter((name) => /Cmd$|^standby$/.test(name) && options[name] !== undefined).map(flagOf),
+  ...VALUED.filter((name) => /Cmd$|^(standby|cardKey)$/.test(name) && options[name] !== undefined).map(flagOf),
   ...(options.powerLoss === true ? [flagOf('powerLoss')] : []),
   ...(options.leftStanding === 'fail' ? ['--left-standing fail'] : []),
   ...hooksOptionsIn(options),

@@ -4,6 +4,7 @@ import { someTrySucceeds } from '../../io/bounded-tries.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { quoted, verificationText, withOptions } from '../../reports/index.ts';
+import { classified, type PlanOf } from '../../reports/policy/plan-members.ts';
 import type { Act } from '../../sims/composite/act.ts';
 import { NO_DEADLOCK } from '../../sims/generic-engine/deadlock-verdict.ts';
 import { OpenSystem } from '../../sims/generic-engine/system.ts';
@@ -109,7 +110,7 @@ type Settings = Given & Omit<VerifyOptions, 'draft'> & Required<Pick<VerifyOptio
 
 interface Search {
   /** What the record says was asked. */
-  readonly plan: unknown;
+  readonly plan: PlanOf<'verification'>;
   readonly test?: TestForm | undefined;
   /** What is explored, in words. */
   readonly model?: string;
@@ -238,7 +239,7 @@ function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): 
     runs: integerFrom('--runs', options.runs, 0, 1_000_000),
     mostBytes,
   };
-  const plan = { draft: draft.name, act, bounds, settings };
+  const plan = classified('verification', { draft: draft.name, act, bounds, settings });
   const test = formOfDraft(draft, act);
   const unchecked = draft.written?.unchecked;
   const model = modelWords(options.file, act);
@@ -270,7 +271,7 @@ function taskSearch({ file, draft: name, inline, liveness, closure }: Settings, 
   const { draft } = delegationSystemFrom(name, [delegation], inline.definition);
   const slices = verifyingDelegation(draft, delegation, DELEGATION_BOUNDS, settings);
   return {
-    plan: { draft: draft.name, delegation, settings },
+    plan: classified('verification', { draft: draft.name, delegation, settings }),
     test: formOfDraft(draft, delegation),
     unchecked: draft.written?.unchecked,
     slices,
@@ -283,7 +284,7 @@ function sagaSearch(options: Settings, limits: Limits): Search {
   const plan = sagaUnder(options.file, options);
   const { draft } = sagaSystemFrom(options.draft, [plan], options.inline.definition);
   return {
-    plan: { draft: draft.name, plan, bounds, settings },
+    plan: classified('verification', { draft: draft.name, plan, bounds, settings }),
     test: formOfDraft(draft, plan),
     unchecked: draft.written?.unchecked,
     slices: verifyingSaga(draft, plan, bounds, settings),
@@ -300,7 +301,10 @@ function openSearch(
   const settings = { symmetry, liveness: closure, ...limits };
   const crossCheckRuns = integerFrom('--runs', runs, 0, 1_000_000);
   return {
-    plan: { draft: system.name, settings: { ...settings, runs: crossCheckRuns, ...(deadlock && { deadlock }) } },
+    plan: classified('verification', {
+      draft: system.name,
+      settings: { ...settings, runs: crossCheckRuns, ...(deadlock && { deadlock }) },
+    }),
     test: formOfSystem(system),
     slices: verifyingOpen(system, {
       ...settings,
@@ -323,7 +327,7 @@ function protocolSearch(
       : integerFrom('--children', children, 1, MOST_PARTICIPANTS);
   const settings = { participants, symmetry, deadMessages, ...limits };
   return {
-    plan: { draft: system.name, settings },
+    plan: classified('verification', { draft: system.name, settings }),
     test: formOfSystem(system),
     slices: verifyingProtocol(system, settings),
   };

@@ -24,6 +24,7 @@ import {
   type Shard,
   unitLine,
 } from '../../reports/index.ts';
+import type { Classified, PlanKind } from '../../reports/policy/plan-members.ts';
 import type { Journal } from '../../sims/run/journal.ts';
 import { readBytes, STDIN, systemReason, writeWhole } from '../files.ts';
 import { asked, isAsItWas } from '../fingerprints/asked-files.ts';
@@ -51,16 +52,16 @@ export interface RunPlace {
 }
 
 /** `files`: all that the command names and that can change, also folders; findings point to the first file. */
-export function headerOf(
-  kind: RunHeader['kind'],
+export function headerOf<Kind extends PlanKind, Plan extends object | null>(
+  kind: Kind,
   files: readonly string[],
-  plan: unknown,
+  plan: Classified<Kind, Plan>,
   shard: Shard | null = null,
   build: Build = 'files',
 ): RunHeader {
   /** What came from standard input cannot be looked at again. */
   if (files.includes(STDIN))
-    return headerOf(
+    return headerOf<Kind, Plan>(
       kind,
       files.filter((path) => path !== STDIN),
       plan,
@@ -75,13 +76,19 @@ export function headerOf(
 }
 
 /** `program`: those of the `files` that stand for the tested program. `otherwise`: its build if there is none. */
-export function headerOfTest(
+export function headerOfTest<Plan extends object>(
   { files, program }: TargetFiles,
-  plan: unknown,
+  plan: Classified<'conformance', Plan>,
   shard: Shard | null,
   otherwise: Build = 'unknown',
 ): RunHeader {
-  const header = headerOf('conformance', files, plan, shard, program.length > 0 ? 'files' : otherwise);
+  const header = headerOf<'conformance', Plan>(
+    'conformance',
+    files,
+    plan,
+    shard,
+    program.length > 0 ? 'files' : otherwise,
+  );
   return { ...header, program: [...new Set(program.map(nameOfFile))] };
 }
 

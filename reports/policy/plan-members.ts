@@ -1,0 +1,234 @@
+/**
+ * What a policy does with each member of each kind of plan. A record can only be begun with a plan whose members all stand here, so the
+ * compiler refuses a new option until someone has decided whether the option can make a run easier.
+ *
+ * An older policy must keep its answers. So let a new member add to `atLeast`, `atMost` or `with`, which such a policy leaves open.
+ */
+import * as z from 'zod';
+import { type Effort, effortSchema, SEEDED_RUNS } from '../../properties/results/effort.ts';
+import type { RunHeader, RunRecord } from '../run/index.ts';
+import { DISHONEST_COORDINATOR } from '../text/claims.ts';
+import {
+  atLeast,
+  boundsSchema,
+  closureSchema,
+  effortOfBounds,
+  effortOfClosure,
+  effortOfDepth,
+  effortOfScenarios,
+  effortOfSearches,
+  effortOfTrust,
+  isOfEffects,
+  isSearchOfEffects,
+  scenariosSchema,
+  withIf,
+} from './member-efforts.ts';
+
+export type Members = Readonly<Record<string, Treatment>>;
+
+type Treatment =
+  | { readonly effortOf: (value: unknown, record: RunRecord) => Effort }
+  | { readonly comparedThrough: 'facts' | 'checks' | 'the normal form of the test' | 'the member effort' }
+  | { readonly harmlessBecause: string }
+  | { readonly members: Members };
+
+/** The member adds to the effort of a run. A value of another shape, as from an earlier release, adds nothing. */
+const compared = <Value>(schema: z.ZodType<Value>, effortOf: (value: Value, record: RunRecord) => Effort) => ({
+  effortOf(value: unknown, record: RunRecord): Effort {
+    const read = schema.safeParse(value);
+    return read.success ? effortOf(read.data, record) : {};
+  },
+});
+
+const harmless = (reason: string) => ({ harmlessBecause: reason });
+
+/** `TELLING` in `policy.ts` names the fact. */
+const AS_FACT = { comparedThrough: 'facts' } as const;
+/** The member selects checks, and a policy lists the checks that it requires. */
+const AS_CHECKS = { comparedThrough: 'checks' } as const;
+const AS_TEST = { comparedThrough: 'the normal form of the test' } as const;
+const IN_EFFORT = { comparedThrough: 'the member effort' } as const;
+
+const UNDER_TEST = harmless('it is the code or the design under test, which a pull request may change');
+const SEED = harmless('no seed is weaker than another');
+const SEARCH_LIMIT = harmless('a search that reaches the limit is not judged');
+const REDUCTION = harmless('it changes the cost of a search, and not the verdict');
+const DERIVED = harmless('it only describes what follows from other members');
+
+const list = z.array(z.unknown());
+const flag = z.boolean().default(false);
+const EFFORT = compared(effortSchema, (effort) => effort);
+const CORPUS = compared(list, (saved) => atLeast('saved schedules', saved.length));
+
+const CAMPAIGN = {
+  kind: DERIVED,
+  draft: AS_FACT,
+  written: UNDER_TEST,
+  act: AS_TEST,
+  scenarios: compared(scenariosSchema, effortOfScenarios),
+  seed: SEED,
+  runs: AS_FACT,
+  minimum: AS_FACT,
+  corpus: CORPUS,
+  blockRuns: harmless('it only divides the work'),
+};
+
+/** The suite of a role, `test effects`, `test party`, and the logs of parties. */
+const CONFORMANCE = {
+  role: AS_FACT,
+  target: AS_FACT,
+  suite: AS_FACT,
+  level: AS_FACT,
+  digest: UNDER_TEST,
+  suiteId: harmless('it only tells two suites of a test runner apart'),
+  seed: SEED,
+  runs: AS_FACT,
+  isDefault: AS_FACT,
+  mostFailures: harmless('a search that ends early has played a smaller share of its schedules, which is compared'),
+  depth: compared(z.number(), effortOfDepth),
+  samples: compared(z.number(), (count, record) =>
+    atLeast('samples at depth 3', isSearchOfEffects(record) ? count : 0),
+  ),
+  /** In the suite of a role, `only` names cases, which are checks. */
+  only: compared(list, (saved, record) => atLeast('saved schedules', isOfEffects(record) ? saved.length : 0)),
+  corpus: CORPUS,
+  probe: compared(z.string(), () => ({ with: ['--probe'] })),
+  isPruned: compared(z.boolean(), (isPruned, record) => withIf(!isPruned && isSearchOfEffects(record), '--all')),
+  effort: EFFORT,
+  powerLoss: IN_EFFORT,
+  realTime: compared(flag, (isReal, record) =>
+    withIf(!isReal && isOfEffects(record), 'skipped time (see --real-time)'),
+  ),
+  isContained: compared(flag, (isContained) => withIf(isContained, '--contain')),
+  cases: AS_CHECKS,
+  lacksCheck: AS_CHECKS,
+  canPrepare: AS_TEST,
+  subject: DERIVED,
+  limitations: DERIVED,
+  unseen: DERIVED,
+  system: AS_TEST,
+  as: compared(z.string(), (role) => ({ with: [`--as ${role}`] })),
+  maxStates: IN_EFFORT,
+};
+
+const VERIFICATION = {
+  draft: AS_FACT,
+  act: AS_TEST,
+  delegation: AS_TEST,
+  plan: AS_TEST,
+  bounds: AS_FACT,
+  settings: {
+    members: {
+      runs: compared(z.number(), (runs) => atLeast(SEEDED_RUNS, runs)),
+      participants: compared(z.number(), (count) => atLeast('participants', count)),
+      closure: compared(closureSchema, effortOfClosure),
+      liveness: compared(flag, (isChecked) => withIf(isChecked, 'closure')),
+      deadlock: compared(flag, (isChecked) => withIf(isChecked, '--deadlock')),
+      order: REDUCTION,
+      symmetry: REDUCTION,
+      deadMessages: REDUCTION,
+      packed: REDUCTION,
+      mostStates: SEARCH_LIMIT,
+      mostGraphStates: SEARCH_LIMIT,
+      mostBytes: SEARCH_LIMIT,
+    },
+  },
+};
+
+const comparesComposites = ({ header }: RunRecord): boolean => Object(header.plan).children !== undefined;
+
+const COMPARISON = {
+  drafts: AS_FACT,
+  draftFile: AS_FACT,
+  children: AS_FACT,
+  bounds: compared(boundsSchema.optional(), (bounds, record) =>
+    bounds === undefined
+      ? withIf(comparesComposites(record), 'a search for each kind of fault (see --allow)')
+      : effortOfBounds(bounds),
+  ),
+  settings: compared(z.array(z.object({ bounds: boundsSchema })), effortOfSearches),
+  /** Any other accepted rule is a check that is no longer required. */
+  accepted: compared(z.array(z.string()).default([]), (accepted, record) =>
+    withIf(
+      comparesComposites(record) && !accepted.includes(DISHONEST_COORDINATOR),
+      'a dishonest coordinator (see --accept)',
+    ),
+  ),
+  /** Below its default, the proofs of the two drafts are not compared. */
+  mostStates: compared(z.number(), (states) => atLeast('--max-states', states)),
+};
+
+const TRACE = {
+  trace: AS_FACT,
+  draft: compared(z.string().optional(), (draft) => ({
+    with: [draft === undefined ? 'the draft that the trace names (see --draft)' : `--draft ${draft}`],
+  })),
+  trust: compared(z.string().optional(), effortOfTrust),
+  named: compared(z.array(z.string()), (ids) => ({ with: ids.map((id) => `--require ${id}`) })),
+  rogueCoordinator: compared(flag, (isRogue) =>
+    withIf(!isRogue, 'the rules of an honest coordinator (see --rogue-coordinator)'),
+  ),
+};
+
+const BUILT_IN = harmless('no option changes it');
+
+export const PLAN_MEMBERS = {
+  main: CAMPAIGN,
+  campaign: CAMPAIGN,
+  conformance: CONFORMANCE,
+  verification: VERIFICATION,
+  comparison: COMPARISON,
+  trace: TRACE,
+  proof: { draft: AS_FACT, subject: AS_FACT, effort: EFFORT },
+  lint: { document: AS_FACT, draft: compared(z.string(), (draft) => ({ with: [`--draft ${draft}`] })) },
+  replay: { failure: AS_FACT, draft: AS_FACT },
+  mutations: {
+    act: BUILT_IN,
+    scenarios: BUILT_IN,
+    seed: SEED,
+    ids: AS_CHECKS,
+    limit: harmless('a mutation that is not noticed within the limit does not pass'),
+    enough: harmless('it only shortens the runs that are shown'),
+  },
+  matrix: {
+    draft: AS_FACT,
+    written: UNDER_TEST,
+    ids: AS_CHECKS,
+    only: AS_CHECKS,
+    omissions: AS_CHECKS,
+    plan: BUILT_IN,
+    participants: compared(z.number(), (count) => atLeast('participants', count)),
+    mostStates: SEARCH_LIMIT,
+  },
+  findings: {},
+  command: {},
+} satisfies Record<RunHeader['kind'], Members>;
+
+export type PlanKind = keyof typeof PLAN_MEMBERS;
+
+/** The names of the members of `Plan` that `Table` lacks. */
+type Unclassified<Table, Plan> = Plan extends object
+  ? {
+      [Name in keyof Plan]-?: Name extends keyof Table
+        ? Table[Name] extends { readonly members: infer Inner }
+          ? Unclassified<Inner, Plan[Name]>
+          : never
+        : Name;
+    }[keyof Plan & string]
+  : never;
+
+type Demand<Names> = [Names] extends [never]
+  ? unknown
+  : { readonly 'classify this member in reports/policy/plan-members.ts': Names };
+
+/** `Plan`, if all its members are classified. Unlike the compiler's check of excess properties, this sees through a spread. */
+export type Classified<Kind extends PlanKind, Plan> = Plan &
+  NoInfer<Demand<Unclassified<(typeof PLAN_MEMBERS)[Kind], Plan>>>;
+
+declare const CLASSIFIED: unique symbol;
+
+/** A plan, or a part of one, whose members were checked before their names were forgotten. Only `classified` makes one. */
+export type PlanOf<Kind extends PlanKind> = { readonly [CLASSIFIED]: Kind };
+
+export const classified = <Kind extends PlanKind, Plan extends object>(_kind: Kind, plan: Classified<Kind, Plan>) =>
+  plan as Plan & PlanOf<Kind>;
