@@ -17,8 +17,9 @@ interface Break {
 }
 
 const broken = (text: string): readonly Break[] => [{ path: '', change: { text } }];
+/** Two members that have changed in the same way are two changes. */
 const below = (step: string, breaks: readonly Break[]): readonly Break[] =>
-  breaks.map(({ path, change }) => ({ path: step + path, change }));
+  breaks.map(({ path, change }) => ({ path: step + path, change: path === '' ? { ...change } : change }));
 
 /** Keeps the shortest path to each change. */
 function distinct(breaks: readonly Break[]): readonly Break[] {
@@ -95,6 +96,11 @@ class Comparison {
   private ofShapes(beforeId: TypeId, afterId: TypeId, use: Use): readonly Break[] {
     const before = shapeIn(this.released, beforeId);
     const after = shapeIn(this.current, afterId);
+    if (after.kind === 'parameter' && after.byDefault !== undefined) {
+      /** A program that names no type argument gets the default. */
+      const releasedDefault = before.kind === 'parameter' ? before.byDefault : beforeId;
+      if (releasedDefault !== undefined) return this.ofType(releasedDefault, after.byDefault, use);
+    }
     const [from, to] = use === 'supplies' ? [before, after] : [after, before];
     const isIgnored = use !== 'supplies' && nameOf(before) === 'void';
     if (isIgnored || nameOf(to) === 'unknown') return [];

@@ -42,7 +42,8 @@ export type Shape =
   | ObjectShape
   | { readonly kind: 'union'; readonly alternatives: readonly TypeId[] }
   | { readonly kind: 'literal'; readonly name: string; readonly primitive: string }
-  /** A primitive, a type parameter, a tuple, or a class or interface of another package, such as `Promise`. */
+  | { readonly kind: 'parameter'; readonly name: string; readonly byDefault: TypeId | undefined }
+  /** A primitive, a tuple, or a class or interface of another package, such as `Promise`. */
   | { readonly kind: 'named'; readonly name: string; readonly typeArguments: readonly TypeId[] };
 
 export interface TypeGraph {
@@ -108,7 +109,10 @@ class GraphReader {
     if (type.isUnionType()) return { kind: 'union', alternatives: type.getTypes().map((each) => this.idOf(each)) };
     if (type.isLiteralType())
       return { kind: 'literal', name: checker.typeToString(type), primitive: typeof type.value };
-    if (type.isTypeParameter()) return this.named('a type parameter', []);
+    if (type.isTypeParameter()) {
+      const byDefault = type.getDefault();
+      return { kind: 'parameter', name: 'a type parameter', byDefault: byDefault && this.idOf(byDefault) };
+    }
     if (this.descendsWithoutEnd(type)) return this.named('a deeper level of a generic tree', []);
     if (type.isTupleType()) return this.named('a tuple', checker.getTypeArguments(type));
     if (type.isIntersectionType()) {
