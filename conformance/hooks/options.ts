@@ -6,7 +6,6 @@ import type { TargetExtras } from '../../harness/role.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { misspeltName, nearestText } from '../../model/nearest-name.ts';
-import { takeDriverError } from './database/driver-errors.ts';
 import {
   copyForEachCase,
   type DatabaseSource,
@@ -102,7 +101,6 @@ export function withOptions(target: HooksTarget, options: TargetExtras): Parsed<
     always,
     database,
     severalAtOnce: target.severalAtOnce && !takesTurns,
-    threw: takeDriverError,
     end: async () => database?.end?.(),
   });
 }

@@ -12,6 +12,7 @@ import type { Role } from '../../harness/role.ts';
 import { targetNamed, withServer, withSharedState } from '../../harness/runner/named-target.ts';
 import { ignoredOptions } from '../../harness/runner/role-options.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
+import { StrayErrorWatch } from '../../io/stray-errors.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { EXIT } from '../exit.ts';
@@ -21,7 +22,6 @@ import { notice } from '../notices.ts';
 import { ROLE_LOADERS, roleNamed } from '../role-named.ts';
 import { Scratch } from '../scratch.ts';
 import { type Conceal, concealing } from '../secrets.ts';
-import { takeStrayErrors } from '../stray-errors.ts';
 import { commandsIn, type TargetOptions } from './target-options.ts';
 
 export type { RoleName } from '../role-named.ts';
@@ -97,18 +97,24 @@ export async function withTarget<T>(
   if (ignored.length > 0) throw new InputError(shown, ignored, EXIT.usage);
   const scratch = new Scratch();
   let target: Target | undefined;
-  let restore = (): void => {};
+  const strayErrors = new StrayErrorWatch(input);
   try {
-    if (name.startsWith('module:')) options.beforeLoading?.();
-    target = orThrow(shown, await opened(role, input, name, commands), EXIT.usage);
+    const isModule = name.startsWith('module:');
+    if (isModule) options.beforeLoading?.();
+    const open = () => opened(role, input, name, commands);
+    target = orThrow(shown, await (isModule ? strayErrors.inside(open) : open()), EXIT.usage);
     if (role.withExtras !== undefined) target = orThrow(shown, role.withExtras(target, options), EXIT.usage);
-    restore = takeStrayErrors(target);
+    strayErrors.onUnexpected = target.threw;
     ({ conceal } = namingOf(role, input, options, target.commands));
-    return await work({ ...target, name: shown }, scratch, conceal);
+    const shownTarget = { ...target, name: shown };
+    const run = () => work(shownTarget, scratch, conceal);
+    /** An asynchronous context slows every promise down, so a target in another process gets none. */
+    const runsInThisProcess = typeof input === 'function' || target.threw !== undefined;
+    return await (runsInThisProcess ? strayErrors.inside(run) : run());
   } catch (error) {
     throw concealed(error, conceal);
   } finally {
-    restore();
+    strayErrors.close();
     await target
       ?.end?.()
       .catch((error: unknown) => {

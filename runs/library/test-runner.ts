@@ -37,7 +37,7 @@ interface Context {
   diagnostic?(text: string): void;
 }
 
-/** Jest keeps its state in globals that are named by symbols. */
+/** Jest keeps its private state in globals that are named by symbols. Use this only where Jest has no public interface. */
 function jestGlobal<Value>(description: string): Value | undefined {
   const symbol = Object.getOwnPropertySymbols(globalThis).find((each) => each.description === description);
   return symbol && Reflect.get(globalThis, symbol);
@@ -72,13 +72,23 @@ function skipInJest(name: string): (() => void) | undefined {
   return () => Object.defineProperty(entry, 'status', { get: status, set: () => {} });
 }
 
+interface StateOfExpect {
+  readonly testPath?: string;
+}
+
+/** With `injectGlobals: false` there is no global `expect`, and only Jest's private state has the path. */
+function testFileOfJest(): string | undefined {
+  const expect: { getState?(): StateOfExpect } | undefined = Reflect.get(globalThis, 'expect');
+  const state = expect?.getState?.() ?? jestGlobal<{ readonly state?: StateOfExpect }>('$$jest-matchers-object')?.state;
+  return state?.testPath;
+}
+
 /** Jest has no ids of suites. It loads this module anew for each test file, so their number in the file serves as one. */
 let suites = 0;
 
 function placeOf({ task, filePath, test }: Context, suiteNumber: number): SuitePlace {
   const { name = '', filepath } = task?.file ?? {};
-  const ofJest = jestGlobal<{ readonly state?: { readonly testPath?: string } }>('$$jest-matchers-object');
-  const fileOfJest = jestGlobal('JEST_STATE_SYMBOL') === undefined ? undefined : ofJest?.state?.testPath;
+  const fileOfJest = testFileOfJest();
   return {
     suiteId: task?.suite?.id ?? (fileOfJest && `${relative('', fileOfJest)}#${suiteNumber}`),
     testFile: filepath ?? filePath ?? test?.file ?? fileOfJest,

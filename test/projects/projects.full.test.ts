@@ -82,6 +82,31 @@ describe('Express 4 with Drizzle, under vitest', () => {
   });
 });
 
+describe('the suite as a guest in the process of other tests', () => {
+  const project = new Project(join(home, 'guest'));
+  beforeAll(async () => {
+    project.copy('test/projects/guest');
+    project.run('echo {} > package.json');
+    project.env.DATABASE_URL = await postgres.create('guest');
+    await postgres.query('CREATE TABLE holds (key text PRIMARY KEY, state text NOT NULL)', 'guest');
+    install(project, packed, 'pg@8.23.1', 'vitest@4.1.12');
+  });
+
+  test('right hooks pass beside node:domain', () => {
+    expect(project.run('vitest run domain')).toContain('3 passed');
+  });
+
+  test('hooks that flush their logs and then exit do not end the process of node:test', () => {
+    expect(project.run('node --test --test-reporter=tap exit.mjs')).toContain('# pass 3');
+  });
+
+  test('the errors of another test reach the runner, and the hooks are not blamed', () => {
+    const output = project.run('vitest run neighbour', 1);
+    for (const part of ['Error: thrown by the neighbour', 'Error: rejected by the neighbour', '3 passed'])
+      expect(output).toContain(part);
+  });
+});
+
 describe('NestJS with TypeORM, under Jest in CommonJS', () => {
   const project = new Project(join(home, 'nestjs'));
   beforeAll(() => {
@@ -101,6 +126,11 @@ describe('NestJS with TypeORM, under Jest in CommonJS', () => {
   test('the order of a suite and the classes hold under randomize and resetModules', () => {
     const results = project.test(`${JEST} --randomize --seed 1 --resetModules more/settings`);
     expect(new Set(results.map(({ status }) => status))).toEqual(new Set(['passed']));
+  });
+
+  test.each([true, false])('a record names its test file if injectGlobals is %s', (injectGlobals) => {
+    project.test(`${JEST} --injectGlobals=${injectGlobals} more/without-globals`);
+    expect(project.read('run.ndjson')).toContain('"suiteId":"more/without-globals.spec.js#1"');
   });
 
   test('Jest 29 passes and skips as well', () => {

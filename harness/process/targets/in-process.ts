@@ -36,6 +36,11 @@ const NO_HANDLE =
 export function inProcessTarget(name: string, create: CreateTarget, isForeign = false): Target {
   const disks = new Map<string, Map<string, unknown>>();
   const lives = new Set<ObjectLife>();
+  /** The error would end a process of its own. Lives beside each other share this one, and which of them threw is not known. */
+  function threw(error: unknown): boolean {
+    for (const life of lives) life.fail(error);
+    return true;
+  }
   return {
     name,
     cannotCrash: null,
@@ -52,13 +57,7 @@ export function inProcessTarget(name: string, create: CreateTarget, isForeign = 
     },
     diskOf: (dataDir) => disks.get(dataDir),
     forget: (dataDir) => void disks.delete(dataDir),
-    /**
-     * It would end a process of its own. Lives beside each other share this one, and which of them threw is not known.
-     */
-    threw: (error) => {
-      for (const life of isForeign ? lives : []) life.fail(error);
-      return isForeign;
-    },
+    ...(isForeign && { threw }),
   };
 }
 

@@ -63,7 +63,7 @@ export interface Target {
   readonly service?: Service;
   /** The run is over: nothing that was started for the target outlives it. */
   end?(): Promise<void>;
-  /** Told of an error that nothing in this process caught; false if none of its code runs here. */
+  /** Told of an error of its run that nothing in this process has caught. Returns whether it has dealt with the error. */
   threw?(error: unknown): boolean;
 }
 
