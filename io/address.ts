@@ -1,5 +1,7 @@
 /** Where a server is, and whether it is there. */
+
 import { connect } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import { afterWaiting } from './clock.ts';
 
 export interface TcpAddress {
@@ -12,6 +14,13 @@ export type Address = TcpAddress | { readonly path: string };
 
 export const addressText = (at: Address): string =>
   'path' in at ? at.path : `${at.host.includes(':') ? `[${at.host}]` : at.host}:${at.port}`;
+
+/** The host of an address that is not on this machine. */
+export function remoteHostOf(address: Address): string | undefined {
+  if ('path' in address || /^(|localhost|127(\.\d+){3}|0\.0\.0\.0|::1?)$/i.test(address.host)) return undefined;
+  const ownAddresses = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
+  return ownAddresses.some((own) => own.address === address.host) ? undefined : address.host;
+}
 
 /** Whether something takes connections there. */
 export function isListening(at: Address, withinMs = 1_000): Promise<boolean> {

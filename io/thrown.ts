@@ -16,6 +16,8 @@ const MAX_MESSAGE = 500;
 const FRAME = /^\s+at (?:.*? \(|async )?(file:\/\/)?(.+?)(:\d+:\d+)\)?$/;
 /** Node lists the files that have led to a missing module, which the frames show too. */
 const REQUIRE_STACK = /\nRequire stack:.*/s;
+/** An ORM throws messages of several lines, and a report shows each on one. */
+const LINE_BREAK = /[\r\n\t]\s*/g;
 const OUR_FOLDERS = (IS_SOURCE ? ['io/', 'kit/', 'harness/', 'conformance/', 'runs/'] : ['dist/']).map(packaged);
 
 function ownFrame(line: string): readonly string[] {
@@ -33,6 +35,8 @@ function messageOf(error: unknown, causesLeft = MAX_CAUSES): string {
   /** A connection that fails at several addresses has only a code. */
   const own = String(message || code || error)
     .replace(REQUIRE_STACK, '')
+    .trim()
+    .replace(LINE_BREAK, ' ')
     .slice(0, MAX_MESSAGE);
   const because = cause === undefined || cause === null || causesLeft === 0 ? '' : messageOf(cause, causesLeft - 1);
   return own.includes(because) ? own : `${own}, caused by: ${because}`;

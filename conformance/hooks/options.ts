@@ -1,24 +1,20 @@
-/** Checks the options `ledger`, `database` and `always`, and gives them to the target. */
+/** Checks the options of hooks, and gives them to the target. */
 
-import { databasesOf } from '../../effects/file/spec.ts';
+import { MAX_REPLICAS } from '../../effects/file/system-schema.ts';
+import { isLiveHost } from '../../effects/provider/presets/index.ts';
 import type { HooksOptions, Ledger } from '../../harness/hooks-options.ts';
 import type { TargetExtras } from '../../harness/role.ts';
-import { CouldNotRun } from '../../io/could-not-run.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { misspeltName, nearestText } from '../../model/nearest-name.ts';
-import {
-  copyForEachCase,
-  type DatabaseSource,
-  kindOfUrl,
-  onStartedServer,
-  onVendorsServer,
-} from './database/sources.ts';
+import { OF_OPTION } from './fixture/backends.ts';
+import { runningService, type ServiceSource, serviceForEachCase, sharedService } from './provider/vendor-service.ts';
+import { sourceOfOption, sourceOfService } from './stores/sources.ts';
+import type { StoreSource } from './stores/store.ts';
 import type { HooksTarget } from './trial/trial.ts';
 
 const LEDGER_FUNCTIONS = ['open', 'balance', 'act'] as const;
-const DATABASE_FIELDS = ['kind', 'setup'];
-const DATABASE_FORMS =
-  "give a URL that begins with postgres:// or mysql://, or { kind: 'postgres', setup } to have a server started";
+const PROVIDER_FORMS =
+  "give the URL of your service, such as http://localhost:3000, or { run: 'COMMAND' } to have it started";
 
 /** A ledger may be an object with further fields of its own. */
 function mistakeIn(ledger: Ledger): string | undefined {
@@ -31,43 +27,90 @@ function mistakeIn(ledger: Ledger): string | undefined {
   return wrong && `\`ledger.${wrong}\` is no function`;
 }
 
-function atUrl(url: string, title: string, ignore?: string[]): Parsed<DatabaseSource> {
-  const kind = kindOfUrl(url);
-  if (kind === undefined) return refused('', `${title} has no URL of PostgreSQL or MySQL`, DATABASE_FORMS);
-  try {
-    return parsed(onVendorsServer(url, title, { kind, ignore }));
-  } catch (error) {
-    const why = error instanceof CouldNotRun ? error.message : `${title} names a file that cannot be read`;
-    return refused('', why, 'correct the URL, and percent-encode its password');
-  }
-}
+const runsAlready = (option: string): Parsed<never> =>
+  refused('', 'hooks that run already cannot be led to the relay', `give their command, or leave out \`${option}\``);
 
-function databaseOf(
+function storesOf(
   { source, isElsewhere }: HooksTarget,
   option: HooksOptions['database'],
-): Parsed<DatabaseSource | undefined> {
-  const [ofFile] = source.file === undefined ? [] : databasesOf(source.file.spec);
-  if (option === undefined) {
-    const variable = ofFile?.server?.slice('env:'.length);
-    if (variable !== undefined) return atUrl(process.env[variable] ?? '', variable, ofFile?.ignore);
-    return parsed(ofFile && copyForEachCase(ofFile));
+): Parsed<Map<string, StoreSource>> {
+  const ofFile = source.file?.spec.installed ?? [];
+  if (option !== undefined && ofFile.length > 0)
+    return refused('', 'the file has a database already', 'leave out the option `database`');
+  if (option !== undefined && isElsewhere === true) return runsAlready('database');
+  const named =
+    option === undefined
+      ? ofFile.map((each) => [each.name, sourceOfService(each)] as const)
+      : [[OF_OPTION, sourceOfOption(option)] as const];
+  const stores = new Map<string, StoreSource>();
+  for (const [name, store] of named) {
+    if (!store.ok) return store;
+    stores.set(name, store.value);
   }
-  if (ofFile !== undefined) return refused('', 'the file has a database already', 'leave out the option `database`');
-  if (isElsewhere === true)
+  return parsed(stores);
+}
+
+/** `title` names the URL in an error, since the URL itself may have a credential. */
+function serviceAt(url: string, title: string): Parsed<ServiceSource> {
+  if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
+    return refused('', `${title} has no URL that begins with http:// or https://`, PROVIDER_FORMS);
+  const { hostname } = new URL(url);
+  return isLiveHost(hostname)
+    ? refused('', `${hostname} takes only live keys, and the suite makes payments`, 'give the URL of a sandbox')
+    : parsed(runningService(url));
+}
+
+function serviceOf(
+  { source: { file }, isElsewhere }: HooksTarget,
+  options: HooksOptions,
+): Parsed<ServiceSource | undefined> {
+  const { provider } = options;
+  if (provider === undefined) {
+    if (file?.upstream !== undefined) return serviceAt(file.upstream, '"upstream"');
+    return parsed(file?.service && serviceForEachCase(file.service.run, file.service.port));
+  }
+  if (isElsewhere === true) return runsAlready('provider');
+  if (file !== undefined && (file.spec.services.length > 0 || file.service !== undefined))
+    return refused('', 'the file has a provider already', 'leave out the option `provider`');
+  if (typeof provider === 'string') return serviceAt(provider, '`provider`');
+  const { run, ...others } = Object(provider);
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) return refused('', `\`provider\` has no field "${unknown}"`, PROVIDER_FORMS);
+  return typeof run === 'string' && run.trim() !== ''
+    ? parsed(sharedService(run))
+    : refused('', '`provider` is neither a URL nor has a command', PROVIDER_FORMS);
+}
+
+function replicasOf(
+  { source: { file }, create, isElsewhere }: HooksTarget,
+  option: number | undefined,
+): Parsed<number> {
+  const ofFile = file?.spec.ownServices[0].replicas ?? 1;
+  const replicas = option ?? ofFile;
+  if (option !== undefined && ofFile > 1)
+    return refused('', 'the file has "replicas" already', 'leave out the option `replicas`');
+  if (!Number.isInteger(replicas) || replicas < 1 || replicas > MAX_REPLICAS)
+    return refused('', `\`replicas\` is no whole number from 1 to ${MAX_REPLICAS}`, 'two are enough');
+  if (replicas === 1) return parsed(replicas);
+  if (create !== undefined)
     return refused(
       '',
-      'hooks that run already cannot be led to the relay',
-      'give their command, or leave out `database`',
+      'a function cannot run as several replicas, since they would share the variables of its module',
+      "give the module, as in 'hooks:module:./hooks.ts'",
     );
-  if (typeof option === 'string') return atUrl(option, '`database`');
-  const { kind, setup = '' } = Object(option);
-  const unknown = Object.keys(Object(option)).find((name) => !DATABASE_FIELDS.includes(name));
-  if (unknown !== undefined) return refused('', `\`database\` has no field "${unknown}"`, DATABASE_FORMS);
-  if (kind !== 'postgres' && kind !== 'mysql')
-    return refused('', "`database.kind` is neither 'postgres' nor 'mysql'", DATABASE_FORMS);
-  if (typeof setup !== 'string' && typeof setup !== 'function')
-    return refused('', '`database.setup` is neither a function nor a command', 'give what makes your tables');
-  return parsed(onStartedServer(option));
+  if (isElsewhere === true || file?.urlIn !== undefined)
+    return refused('', 'the harness does not start these hooks', 'give their command, or leave out `replicas`');
+  return typeof file?.spec.server?.port === 'number'
+    ? refused('', 'several replicas cannot listen at one port', 'write "port": "env:PORT"')
+    : parsed(replicas);
+}
+
+function refusalOfRemote(what: string, host: string): Parsed<never> {
+  return refused(
+    '',
+    `the ${what} at ${host} is not on this machine, and the suite makes payments there and runs your jobs early`,
+    'say --yes-sandbox (`yesSandbox: true` in a test) if that is what it is for',
+  );
 }
 
 export function withOptions(target: HooksTarget, options: TargetExtras): Parsed<HooksTarget> {
@@ -78,29 +121,44 @@ export function withOptions(target: HooksTarget, options: TargetExtras): Parsed<
   if (mistake !== undefined) return refused('', mistake, 'give the functions open and balance, and act if you need it');
   if (ledger !== undefined && target.source.file?.spec.ledger !== undefined)
     return refused('', 'the file has a ledger already', 'leave out the option `ledger`');
-  const source = databaseOf(target, options.database);
-  if (!source.ok) return source;
-  const database = source.value;
-  if (ledger !== undefined && powerLoss === true && database === undefined)
+  const stores = storesOf(target, options.database);
+  if (!stores.ok) return stores;
+  const service = serviceOf(target, options);
+  if (!service.ok) return service;
+  const replicas = replicasOf(target, options.replicas);
+  if (!replicas.ok) return replicas;
+  const allStores = [...stores.value.values()];
+  if (powerLoss === true && target.source.file?.service !== undefined)
+    return refused(
+      '',
+      'a loss of power would also hit the files of the service',
+      'start the service yourself, and give it as "upstream"',
+    );
+  if (ledger !== undefined && powerLoss === true && allStores.length === 0 && service.value === undefined)
     return refused(
       '',
       'a loss of power would also take back the accounts that `ledger` opens in the data folder',
       'leave one of them out, or give the ledger as commands in an effects file',
     );
-  if (database?.remoteHost !== undefined && yesSandbox !== true)
-    return refused(
-      '',
-      `the database at ${database.remoteHost} is not on this machine, and the suite makes payments there and runs your jobs early`,
-      'say --yes-sandbox (`yesSandbox: true` in a test) if that is what it is for',
-    );
+  const remoteStore = allStores.find(({ remoteHost }) => remoteHost !== undefined)?.remoteHost;
+  if (remoteStore !== undefined && yesSandbox !== true) return refusalOfRemote('database', remoteStore);
+  const remoteService = service.value?.remoteHost;
+  if (remoteService !== undefined && yesSandbox !== true) return refusalOfRemote('service', remoteService);
+  const hasFixedPort = target.source.file?.service?.port !== undefined;
   /** An invariant sees all books, so a case beside it would show as a violation. */
-  const takesTurns = database?.isShared === true || always !== undefined;
+  const hasInvariantOnSharedBooks =
+    always !== undefined || (service.value !== undefined && Boolean(target.source.file?.spec.always.length));
+  const takesTurns = allStores.some(({ isShared }) => isShared) || hasFixedPort || hasInvariantOnSharedBooks;
   return parsed({
     ...target,
     ledger,
     always,
-    database,
+    stores: stores.value,
+    vendorService: service.value,
+    replicas: replicas.value,
     severalAtOnce: target.severalAtOnce && !takesTurns,
-    end: async () => database?.end?.(),
+    async end() {
+      for (const store of allStores) await store.end?.();
+    },
   });
 }

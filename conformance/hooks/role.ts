@@ -1,8 +1,5 @@
 /** The vendor's part of a sink under test. The protocol is the kit's, which the suite for sinks tests. */
 
-import * as z from 'zod';
-import { databasesOf } from '../../effects/file/spec.ts';
-import { WITHOUT_POWER_LOSS } from '../../harness/power/coverage.ts';
 import type { Target } from '../../harness/process/targets/target.ts';
 import { defineRole } from '../../harness/role.ts';
 import { withSharedState } from '../../harness/runner/named-target.ts';
@@ -12,15 +9,16 @@ import type { CreateHooks } from '../../kit/hooks/instance.ts';
 import { canReserve, isFile, sourceOf, urlOf } from '../../kit/hooks/open.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { REQUIREMENTS } from '../sink/requirements.ts';
-import { HOOKS_CASES, NEEDS } from './cases/cases.ts';
-import { WITHOUT_TIME } from './cases/time.ts';
+import { HOOKS_CASES, unmet } from './cases/cases.ts';
+import { explainViolation } from './causes/control-run.ts';
 import { boundText } from './file/binding-text.ts';
 import { HOOKS_FILE, type Source } from './file/file.ts';
+import { learntIn, learntSchema, notTested } from './not-tested.ts';
 import { withOptions } from './options.ts';
 import { KIT_GENERATOR } from './schedules/kit-run.ts';
-import { SIGHTS, type Sight } from './trial/history.ts';
+import type { Records } from './trial/history.ts';
 import { HOOK_RULES } from './trial/judge.ts';
-import { type HooksTarget, HooksTrial, type Learnt } from './trial/trial.ts';
+import { type HooksTarget, HooksTrial } from './trial/trial.ts';
 
 const FORMS = 'write hooks:COMMAND, hooks:stdio:COMMAND, hooks:http://…, hooks:module:FILE or hooks:FILE.json';
 
@@ -44,10 +42,26 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
   const audits = [...Object.values(spec?.written?.always ?? {}), spec?.ledger?.open, spec?.ledger?.balance].map(
     (each) => each?.run,
   );
-  const [database] = spec === undefined ? [] : databasesOf(spec);
-  const parts = { provider: provided, list: own, ledger: spec?.ledger, database };
+  const stores = spec?.installed ?? [];
+  const parts = {
+    provider: provided ?? file?.upstream ?? file?.service,
+    list: own,
+    ledger: spec?.ledger,
+    database: stores[0],
+    'a service that the test starts': file?.service,
+    replicas: spec?.ownServices.find(({ replicas }) => replicas > 1),
+  };
   const means = Object.entries(parts).flatMap(([part, value]) => (value === undefined ? [] : part));
-  const commands = [spec?.run?.replace(/^stdio:/, ''), spec?.server?.run, url, spec?.setup, database?.setup, ...audits];
+  const commands = [
+    spec?.run?.replace(/^stdio:/, ''),
+    spec?.server?.run,
+    url,
+    spec?.setup,
+    ...stores.map(({ setup }) => setup),
+    file?.service?.run,
+    file?.upstream,
+    ...audits,
+  ];
   return parsed({
     ...COMMON,
     name,
@@ -83,49 +97,20 @@ function givenTarget(name: string, value: object): Parsed<Target> {
   return parsed(withSharedState(target, 'hooks:module:FILE'));
 }
 
-const SEEN: Readonly<Record<Sight, string>> = {
+const SEEN: Readonly<Record<Records, string>> = {
   'test provider': 'Their holds and effects are checked at the test provider.',
   mock: 'Their holds and effects are checked at the mock of their provider.',
   list: 'Their holds and effects are read through "list".',
   answers: 'Only their return values can be checked.',
 };
 
-const UNSEEN: Readonly<Record<Sight, string>> = {
-  'test provider': 'what your real provider does with keys, expiry and late requests. The test provider took its place',
-  mock: 'when the holds of your real provider expire, and without a preset whether it forgets keys. A mock took its place',
-  list: 'faults at a provider behind the hooks: only their own "list" was read',
-  answers:
-    'the books, and so a second effect: only return values were checked. A `ledger`, or "list" in a file, shows the books',
-};
-
-const NO_MONEY =
-  'their own balances: none was checked, so a double debit would pass. The option `ledger` checks the money';
-
 const isWrongBalance = ({ reason }: Check): boolean => reason?.code === 'hooks/wrong-balance';
 
 const [PLAIN] = HOOKS_CASES;
 
-/** A short report shows only the first lines, so those about money and clocks come early. */
-function limitationsOf(
-  { sight, hasLedger, unmovedClocks, unseen }: Learnt,
-  judged: readonly string[],
-): readonly string[] {
-  return [
-    ...(sight === null || (sight === 'answers' && hasLedger) ? [] : [UNSEEN[sight]]),
-    ...(hasLedger || judged.includes('hooks-balance') ? [] : [NO_MONEY]),
-    ...(unmovedClocks.length === 0
-      ? [`${WITHOUT_TIME}: no clock was moved. The case hooks-time does that for hooks with books of their own`]
-      : unmovedClocks),
-    'the hooks without the sink kit or the sidecar, which runs the protocol for them',
-    ...unseen.toSorted(),
-    ...(judged.includes('hooks-reverse') ? [] : ['compensations by the hook reverse']),
-    WITHOUT_POWER_LOSS,
-  ];
-}
-
 export const HOOKS = defineRole({
   name: 'hooks',
-  suite: '0.6',
+  suite: '0.7',
   cases: HOOKS_CASES,
   requirements: REQUIREMENTS,
   rules: HOOK_RULES,
@@ -141,7 +126,7 @@ export const HOOKS = defineRole({
     if (needs.includes('reverse')) return 'hooks with reverse';
     if (needs.includes('database') && database === undefined) return 'hooks with a `database`';
     if (needs.includes('ledger') && ledger === undefined) return 'hooks with a `ledger`';
-    return needs.includes('provider') || needs.includes('acts')
+    return needs.some((need) => need === 'requests' || need === 'provider records' || need === 'acts')
       ? 'hooks whose provider or books the test sees'
       : undefined;
   },
@@ -165,17 +150,12 @@ export const HOOKS = defineRole({
     python: { file: 'hooks/hooks.py', run: 'hooks:"python3 FILE"' },
     typescript: { file: 'hooks/hooks.ts', run: 'hooks:"npx tsx FILE"' },
   },
-  learnt: z.strictObject({
-    sight: z.enum(SIGHTS).nullable().default(null),
-    canReserve: z.boolean().default(false),
-    hasLedger: z.boolean().default(false),
-    unmovedClocks: z.array(z.string()).readonly().default([]),
-    unseen: z.array(z.string()).readonly().default([]),
-  }),
-  open: (options, learnt, each) => new HooksTrial(options, learnt.sight, each),
-  notApplicable: ({ needs }, trial) => needs.map((each) => NEEDS[each](trial)).find((why) => why !== null) ?? null,
+  learnt: learntSchema,
+  open: (options, learnt, each) => new HooksTrial(options, learnt.records, each),
+  notApplicable: ({ needs }, trial) => unmet(needs, trial),
   async play(each, trial) {
-    await trial.unlessMute(each.run(trial).then(() => trial.money.compareAll())).finally(() => {
+    await trial.unlessHopeless(each.run(trial).then(() => trial.money.compareAll())).finally(async () => {
+      await explainViolation(trial);
       /** A baseline may accept what `always` finds, and then needs the verdicts of the other cases. */
       const isOnlyInvariant = trial.driver.accounts === undefined && trial.failures.every(isWrongBalance);
       if (each === PLAIN && trial.failures.length > 0 && !isOnlyInvariant) trial.hopeless = `repair ${each.id} first`;
@@ -185,22 +165,16 @@ export const HOOKS = defineRole({
     const binding = trial.source.file?.binding;
     if (binding) for (const route of binding.routes) note(`binding of ${route.verb}`, true, boundText(route, binding));
     await trial.start();
-    note('start', true, `The hooks started. ${SEEN[trial.driver.sight ?? 'answers']}`);
+    note('start', true, `The hooks started. ${SEEN[trial.driver.records ?? 'answers']}`);
     await PLAIN?.run(trial).catch((error: unknown) => (trial.failures.length > 0 ? undefined : Promise.reject(error)));
     const fix = `\`finality test sink\` with --case ${PLAIN?.id} shows its calls, the cause and a fix`;
     /** Such an answer is no lie, and no success either. If a clear one never follows, that is a failed check of its own. */
     const checks = trial.checks.filter(({ ok, saw }) => !(ok && / answers (unknown|not now)$/.test(saw)));
     for (const { clause, ok, saw } of checks) note(clause, ok, saw, fix);
   },
-  learn: ({ driver: { sight, accounts }, canReserve, unmovedClocks, unseen }) => ({
-    sight,
-    canReserve,
-    hasLedger: accounts !== undefined,
-    unmovedClocks: [...unmovedClocks],
-    unseen: [...unseen],
-  }),
+  learn: learntIn,
   summary: (learnt, { judged }) => ({
-    profile: learnt.sight === null ? null : learnt.canReserve ? 'strict' : 'mitigation',
-    limitations: limitationsOf(learnt, judged),
+    profile: learnt.records === null ? null : learnt.canReserve ? 'strict' : 'mitigation',
+    limitations: notTested(learnt, judged),
   }),
 });

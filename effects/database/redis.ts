@@ -1,8 +1,7 @@
 /** The Redis of one deployment: an empty server of its own, which lives as long as the deployment does. */
-import { once } from 'node:events';
-import { connect, type Socket } from 'node:net';
-import { dirname, join } from 'node:path';
-import { CouldNotRun } from '../../io/could-not-run.ts';
+
+import type { Socket } from 'node:net';
+import { dirname } from 'node:path';
 import type { Process } from '../../io/launch/process.ts';
 import type { InstalledService } from '../file/spec.ts';
 import { fieldsIn } from '../history/content.ts';
@@ -23,13 +22,13 @@ import {
   shapeOfKey,
 } from './commands.ts';
 import type { Host } from './host.ts';
-import { lastWords, premisesIn, START_MS } from './premises.ts';
-import { encoded, passRedis, type Request, type Words } from './redis-wire.ts';
+import { redisCarriesOut, startRedis } from './redis-server.ts';
+import { passRedis, type Request, type Words } from './redis-wire.ts';
 import { nameOf } from './statements.ts';
 import { Store } from './store.ts';
 
 /** DEBUG RELOAD puts the keys back. */
-const SETTINGS = ['--port', '0', '--save', '', '--enable-debug-command', 'local'];
+const SETTINGS = ['--port', '0', '--enable-debug-command', 'local'];
 /** A client that gets no clear answer can be expected to ask again for so long. */
 const MAX_LEASE_MS = 15 * 60_000;
 
@@ -77,14 +76,8 @@ export class Redis extends Store {
 
   protected async begin(host: Host): Promise<void> {
     const { password = '' } = this.service;
-    const { folder, start } = premisesIn(dirname(host.site.folder), [], this.processes, this.clock);
-    this.path = join(folder, 'socket');
-    const server = start('redis-server', ['--unixsocket', this.path, '--requirepass', password, ...SETTINGS]);
-    if (!(await server.ready(() => this.carriesOut(['SELECT', '0']), START_MS)))
-      throw new CouldNotRun(
-        'harness',
-        `Redis, which must be of version 7 or later, did not start: ${lastWords(server)}`,
-      );
+    const { processes, clock } = this;
+    this.path = await startRedis(dirname(host.site.folder), { password, settings: SETTINGS, processes, clock });
     const entrance = this.listen(host, { path: this.path }, async (near, far) => {
       await this.drained(near);
       const arrived = (words: Words) => {
@@ -97,18 +90,8 @@ export class Redis extends Store {
     for (const part of Object.entries({ url, ...entrance })) this.parts.set(...part);
   }
 
-  private async carriesOut(words: Words): Promise<boolean> {
-    const socket = connect(this.path);
-    const succeeds = async (command: Words) => {
-      socket.write(encoded(command));
-      const [answer] = await once(socket, 'data').catch(() => []);
-      return String(answer).startsWith('+OK');
-    };
-    const { password } = this.service;
-    const isLoggedIn = !password || (await succeeds(['AUTH', Buffer.from(password).toString('latin1')]));
-    const isDone = isLoggedIn && (await succeeds(words));
-    socket.destroy();
-    return isDone;
+  private carriesOut(words: Words): Promise<boolean> {
+    return redisCarriesOut(this.path, this.service.password, words);
   }
 
   private async dealWith(request: Request, near: Socket): Promise<void> {

@@ -32,7 +32,7 @@ export const REPLACED_FIELDS = {
   client: '"given" and "actions", which finality learn --serve drafts',
 } as const;
 
-const MAX_REPLICAS = 8;
+export const MAX_REPLICAS = 8;
 
 const portNumber = z.int().min(1).max(65_535);
 export const hostName = matching(/^\w[\w.-]{0,252}$/, 'This is no host name', 'Use letters, digits, ., - or _.');

@@ -52,7 +52,7 @@ export function readSpec(value: unknown, lineOf?: LineOf, { isOfHooks = false } 
   const problem: Problem = (isSo, path, reason, remedy) => {
     if (isSo) problems.push({ pointer: pointerOf(path), reason, remedy });
   };
-  if (spec.written.version === 3) checkSystem(spec, spec.written, problem);
+  if (spec.written.version === 3) checkSystem(spec, spec.written, problem, isOfHooks);
   problem(
     spec.ledger !== undefined && !isOfHooks,
     ['ledger'],

@@ -18,7 +18,7 @@ import { CLIENT, CLOCK } from '../history/events.ts';
 /** Traces, placeholders and the hosts have these names already. */
 export const RESERVED = [CLIENT, CLOCK, 'env', 'localhost'];
 
-export function checkSystem(spec: Spec, file: SystemFile, problem: Problem): void {
+export function checkSystem(spec: Spec, file: SystemFile, problem: Problem, isOfHooks: boolean): void {
   const names = Object.keys(file.services);
   const ofReplicas = spec.ownServices.flatMap((each) => instanceNamesOf(each).filter((name) => name !== each.name));
   for (const [index, name] of names.entries()) {
@@ -46,7 +46,7 @@ export function checkSystem(spec: Spec, file: SystemFile, problem: Problem): voi
       hosts.push(alias);
     }
   for (const { name } of spec.ownServices.filter((each) => names.includes(each.name)))
-    checkOwnService(name, file.services[name] ?? {}, spec, problem);
+    checkOwnService(name, file.services[name] ?? {}, spec, problem, isOfHooks);
   for (const service of spec.installed) checkInstalled(service, problem);
   for (const part of [...spec.effects, ...flowPartsOf(spec)])
     for (const route of part.routes) checkAddressee(route, part, spec, problem);
@@ -64,7 +64,7 @@ export function checkSystem(spec: Spec, file: SystemFile, problem: Problem): voi
     );
 }
 
-function checkOwnService(name: string, service: object, spec: Spec, problem: Problem): void {
+function checkOwnService(name: string, service: object, spec: Spec, problem: Problem, isOfHooks: boolean): void {
   const here = ['services', name];
   problem(!isOwn(service), here, 'Nothing says how this service is started.', 'Add "run" with its command.');
   const written: WrittenOwnService = isOwn(service) ? service : {};
@@ -88,7 +88,7 @@ function checkOwnService(name: string, service: object, spec: Spec, problem: Pro
   problem(written.path !== undefined && !written.mcp, [...here, 'path'], 'This is no MCP server.', 'Remove it.');
   for (const field of ['ready', 'headers', 'ports'] as const)
     problem(written[field] !== undefined && kind !== 'server', [...here, field], 'It has no port.', 'Add "port".');
-  const isStartedByClient = kind === 'script' || written.mcp === true || url !== undefined;
+  const isStartedByClient = (kind === 'script' && !isOfHooks) || written.mcp === true || url !== undefined;
   problem(replicas > 1 && isStartedByClient, [...here, 'replicas'], 'This service runs only once.', 'Remove it.');
   problem(faults === false && kind === 'script', [...here, 'faults'], 'A script is what is tested.', 'Remove it.');
 }

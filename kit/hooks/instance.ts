@@ -7,7 +7,7 @@ import type { Heard } from './wire.ts';
 export interface HooksSetting {
   /** Only under test: a folder that survives a kill, and is empty at the start of each case. */
   readonly dataDir: string;
-  /** Only under test: the URL of the test provider. */
+  /** Only under test: the URL of the option `provider` through the harness's relay, or else that of the test provider. */
   readonly providerUrl: string;
   /** Only under a test with the option `database`: its URL through the harness's relay. It is the same in all cases. */
   readonly databaseUrl?: string;

@@ -44,10 +44,12 @@ export interface Source<File extends Described = Described> {
 export interface Setting {
   /** Only under test: where the harness plays the provider. */
   readonly providerUrl?: string;
-  /** Only under test: the `database` of the file, which the harness has started. */
+  /** Only under test: the URL of their first store. */
   readonly databaseUrl?: string;
   /** Only under test: further variables for a command, such as those of its clock. */
   readonly variables?: Readonly<Record<string, string>>;
+  /** Only under test: the values of placeholders such as `{db.url}`, for all that the harness has started. */
+  readonly placeholders?: Readonly<Record<string, string>>;
   readonly dataDir?: string;
   /** Told of what a command prints. */
   readonly printed?: (text: string) => void;
@@ -63,8 +65,8 @@ export interface Connection {
   canReverse(): Promise<boolean>;
   /** As SIGKILL. The next call starts them again. */
   kill(): Promise<void>;
-  /** Of another command of their file, in their surroundings. */
-  launchOf(command: string): Launch;
+  /** Of another command of their file, in their surroundings. `instead` replaces parts of their setting. */
+  launchOf(command: string, instead?: Setting): Launch;
 }
 
 export function sourceOf(target: string): Source<never> {
@@ -94,9 +96,9 @@ export function connect(source: Source, setting: Setting): Connection {
     throw new CannotStart(`the command has no port where one belongs: ${QUOTE_PORT}`);
   const { server, run = where } = file?.spec ?? {};
   const [, isStdio, command = ''] = /^(stdio:)?(.*)$/s.exec(server?.run ?? run) ?? [];
-  const launchOf = (text: string): Launch => ({
+  const launchOf = (text: string, instead?: Setting): Launch => ({
     kind: 'program',
-    ...surroundings(source, setting, text, program.port),
+    ...surroundings(source, { ...setting, ...instead }, text, program.port),
   });
   const program: Program = new Program(
     () => {
@@ -137,7 +139,8 @@ function surroundings({ where, file }: Source, setting: Setting, command: string
   const here = resolve(dirname(where));
   const urls = services.map(({ name, env = '' }) => [name, env, providerUrl ?? process.env[env]] as const);
   const ofServices = Object.fromEntries(urls.map(([name, , is]) => [`${name}.url`, is]));
-  const values = { dir: dataDir, here, port, ...ofServices, ...(database && databaseValues(database, setting)) };
+  const ofStores = setting.placeholders ?? (database && databaseValues(database));
+  const values = { dir: dataDir, here, port, ...ofServices, ...ofStores };
   const fill = (text: string): string => filledText(text, (name) => Reflect.get(values, name));
   const inherited = providerUrl === undefined ? Object.keys(process.env) : ['PATH', 'HOME', 'LANG', ...passEnv];
   const variables = [
@@ -155,17 +158,23 @@ function surroundings({ where, file }: Source, setting: Setting, command: string
   };
 }
 
-/** The values of `{database.url}` and its parts. In production, the URL is that of the variable which the file names. */
-function databaseValues(
-  { name: service = 'database', env: variable }: NonNullable<Described['spec']['database']>,
-  { databaseUrl }: Setting,
-): Readonly<Record<string, string>> {
-  const url = databaseUrl ?? process.env[variable ?? ''];
+/** In production, the URL of the database is that of the variable which the file names. */
+function databaseValues({
+  name: service = 'database',
+  env: variable,
+}: NonNullable<Described['spec']['database']>): Readonly<Record<string, string>> {
+  const url = process.env[variable ?? ''];
   if (url === undefined || !URL.canParse(url)) {
     const remedy =
       variable === undefined ? 'give it "env", and put the URL into that variable' : `set ${variable} to it`;
     throw new CannotStart(`only a test starts the "database" of the file, so its URL is needed: ${remedy}`);
   }
+  return placeholdersOfStore(service, url);
+}
+
+/** The values of `{SERVICE.url}` and its parts. A URL of a socket has no parts. */
+export function placeholdersOfStore(service: string, url: string): Readonly<Record<string, string>> {
+  if (!URL.canParse(url)) return { [`${service}.url`]: url };
   const { protocol, hostname: host, port, pathname, username, password } = new URL(url);
   const usualPort = protocol.startsWith('postgres') ? '5432' : '3306';
   const login = { user: decoded(username), password: decoded(password) };

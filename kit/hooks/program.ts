@@ -24,6 +24,7 @@ export const QUOTE_PORT = "if it has $PORT, put it in single quotes, hooks:'COMM
 export class Program {
   private readonly launchAt: (port: number) => Launch;
   private readonly fixedPort: number | undefined;
+  private readonly howToListen: string | undefined;
   private running: Promise<Process> | undefined;
   private process: Process | undefined;
   private readonly waiting = new Map<number, (heard: Heard) => void>();
@@ -37,8 +38,9 @@ export class Program {
   /** Of this start, for hooks over HTTP. */
   secret = '';
 
-  /** A launch of the kind `peer` talks over stdio. Any other is ready when it listens at the port. */
-  constructor(launchAt: (port: number) => Launch, fixedPort?: number) {
+  /** A launch of the kind `peer` talks over stdio. Any other is ready when it listens at the port. `howToListen` replaces the advice for hooks. */
+  constructor(launchAt: (port: number) => Launch, fixedPort?: number, howToListen?: string) {
+    this.howToListen = howToListen;
     this.launchAt = launchAt;
     this.fixedPort = fixedPort;
   }
@@ -100,6 +102,10 @@ export class Program {
     const how = process.exit?.text ?? `does not listen at 127.0.0.1:${this.port} after ${START_MS / 1000} s`;
     await process.killTree();
     const last = process.output.stderr.trim().split('\n').at(-1) ?? '';
+    if (this.howToListen !== undefined) {
+      const reason = /^\S*Error\b.*/m.exec(process.output.stderr)?.[0] ?? last;
+      throw new CannotStart(`the command ${how}${reason && `: ${excerpt(reason)}`} (${this.howToListen})`);
+    }
     const hint =
       launch.kind === 'peer'
         ? ''

@@ -68,7 +68,8 @@ function explanationOf(evidence: Evidence): Explanation {
       (row) =>
         !isOwn &&
         (row.rules.length === 0 || row.rules.some((each) => ids.includes(each))) &&
-        (row.codes === undefined || reasonFor(row, evidence) !== undefined),
+        (row.codes === undefined || reasonFor(row, evidence) !== undefined) &&
+        (row.when === undefined || evidence.reasons?.some((reason) => hasFactsOf(row, reason))),
     );
   const filled = (text: string | null | undefined, row: Row | undefined): string | null =>
     text?.replace(FACT, (_, name: string) => factText(reasonFor(row, evidence), name)) ?? null;
@@ -137,6 +138,9 @@ function explanationOf(evidence: Evidence): Explanation {
   };
 }
 
+const hasFactsOf = ({ when = {} }: Row, { facts }: RuleReason): boolean =>
+  Object.entries(when).every(([name, values]) => values.includes(String(facts[name])));
+
 /** Those that a trial has given, then those of the properties that were judged on its trace. */
 const reasonsFor = (row: Row | undefined, { reasons = [], timeline }: Evidence): readonly RuleReason[] =>
   [...reasons, ...(timeline?.reasons ?? [])].filter(
@@ -149,7 +153,7 @@ const reasonFor = (row: Row | undefined, evidence: Evidence): RuleReason | undef
 /** Records spell a hook as the kit does, and reports as the manual does. */
 function factText(reason: RuleReason | undefined, name: string): string {
   const text = String(reason?.facts[name] ?? '?');
-  return name === 'hook' ? text.toLowerCase() : text;
+  return name === 'hook' || name === 'interrupted' ? text.toLowerCase() : text;
 }
 
 const capitalized = (word: string): string => word.slice(0, 1).toUpperCase() + word.slice(1);

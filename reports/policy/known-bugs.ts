@@ -13,10 +13,10 @@ const targetOf = ({ header }: RunRecord): string => String(Object(header.plan).t
 const concerns = (entry: Accepted, record: RunRecord): boolean =>
   Object(record.header.plan).role === 'hooks' && violationsIn(record).some((check) => isOf(entry, check));
 
-/** A bug is a hook with a reason code, such as `post hooks/twice`. */
+/** A bug is a hook with a reason code, such as `post hooks/twice`. A control run that shows it otherwise does not rename it. */
 function bugsOf(checks: readonly Check[]): readonly string[] {
   const reasons = checks.flatMap(({ shows }) => shows.flatMap((evidence) => evidence.reasons ?? []));
-  return [...new Set(reasons.map(({ code, facts }) => `${facts.hook} ${code}`))];
+  return [...new Set(reasons.map(({ code, facts }) => String(facts.foundAs ?? `${facts.hook} ${code}`)))];
 }
 
 const bugsIn = (record: RunRecord): readonly string[] => bugsOf(violationsIn(record));

@@ -1,9 +1,11 @@
 /** The arbitrary of schedules for hooks. The real kit makes the calls, so no schedule has a call that the contract rules out. */
+
 import fc from 'fast-check';
-import { PROVIDER_FAULTS } from '../../conformance/hooks/cases/fault-cases.ts';
-import { STOP_FAULTS } from '../../conformance/hooks/database/stops.ts';
+import { SCHEDULED_IN_STORES, SCHEDULED_REQUEST_FAULTS } from '../../conformance/hooks/interruptions/table.ts';
 import { WAIT } from '../../conformance/hooks/schedules/drawn-faults.ts';
 import { WIRE_FAULTS } from '../../conformance/hooks/schedules/kit-run.ts';
+import { kindOfUrl } from '../../conformance/hooks/stores/sql/sources.ts';
+import type { HooksOptions } from '../../harness/hooks-options.ts';
 import type { Injection } from '../../harness/search/faults.ts';
 import type { HookName } from '../../kit/sink/hooks.ts';
 import { concatenated, inPercent, type Lists, plainRecord } from './lists.ts';
@@ -39,35 +41,94 @@ const STATEMENT = fc.oneof(
   { arbitrary: fc.noBias(fc.integer({ min: 6, max: 16 })), weight: 1 },
 );
 
-function stopIn(hook: string, percent: number): Lists<Injection<string>> {
-  const names = Object.entries(STOP_FAULTS).flatMap(([name, { at }]) => (at.some((each) => each === hook) ? name : []));
-  const at = STATEMENT.map((nth) => `statement ${nth} of ${hook}#1`);
+/** A store without a reader gets a script, a pipeline or a short transaction. */
+const WRITE = fc.constantFrom(1, 1, 1, 2, 2, 3, 4, 5, 6);
+
+type Faults = Lists<Injection<string>>;
+type Decision = HooksSchedule['scenario']['decisions'][number];
+type DrawnOrder = fc.Arbitrary<{ readonly decision: Decision; readonly faults: readonly Injection<string>[] }>;
+
+const AT_CALLS = Object.keys(WIRE_FAULTS);
+const AT_REQUESTS = SCHEDULED_REQUEST_FAULTS.map(({ name }) => name);
+const AT_STATEMENTS = SCHEDULED_IN_STORES.filter(({ at }) => at.includes('statement'));
+
+function stopIn(hook: string, percent: number, rows = AT_STATEMENTS, number: fc.Arbitrary<number> = STATEMENT): Faults {
+  const names = rows.flatMap(({ name, hooks }) => (hooks.some((each) => each === hook) ? name : []));
+  const at = number.map((nth) => `statement ${nth} of ${hook}#1`);
   return inPercent(percent, fc.tuple(plainRecord({ at, fault: fc.constantFrom(...names) })));
 }
 
-/** The name of the key is still missing before each `at`. */
-function faultsAt(prefix: string, names: readonly string[]): Lists<Injection<string>> {
+/** The name of the key is still missing before `at`. */
+const faultAt = (at: string, percent: number, names: readonly string[]): Faults =>
+  inPercent(percent, fc.tuple(plainRecord({ at: fc.constant(at), fault: fc.constantFrom(...names) })));
+
+function faultsAt(prefix: string, names: readonly string[]): Faults {
   const atEachCall = Object.entries(FAULT_PERCENT).flatMap(([hook, percents]) =>
-    percents.map((percent, index) => {
-      const fault = plainRecord({ at: fc.constant(`${prefix}${hook}#${index + 1}`), fault: fc.constantFrom(...names) });
-      return inPercent(percent, fc.tuple(fault));
-    }),
+    percents.map((percent, index) => faultAt(`${prefix}${hook}#${index + 1}`, percent, names)),
   );
   return concatenated(...atEachCall);
 }
 
-export function hooksSchedules(): fc.Arbitrary<HooksSchedule> {
-  const atCalls = faultsAt('', Object.keys(WIRE_FAULTS));
-  const atRequests = faultsAt(
-    'request of ',
-    PROVIDER_FAULTS.map(({ name }) => name),
-  );
+const wait = (): Faults => inPercent<Injection<string>>(WAIT_PERCENT, fc.constant([WAIT]));
+
+/** Released seeds depend on what this draws. */
+function orderForAnyHooks(): DrawnOrder {
   const stops = Object.entries(STOP_PERCENT).map(([hook, percent]) => stopIn(hook, percent));
-  const wait = inPercent<Injection<string>>(WAIT_PERCENT, fc.constant([WAIT]));
-  const order = plainRecord({
+  return plainRecord({
     decision: fc.constantFrom('COMMIT', 'COMMIT', 'ABORT'),
-    faults: concatenated(atCalls, atRequests, ...stops, wait),
+    faults: concatenated(faultsAt('', AT_CALLS), faultsAt('request of ', AT_REQUESTS), ...stops, wait()),
   });
+}
+
+function stopsFitting({ database, ledger }: HooksOptions, hook: HookName, percent: number): readonly Faults[] {
+  if (database === undefined) return [];
+  const kind = typeof database === 'string' ? kindOfUrl(database) : database.kind;
+  const isSql = kind === 'postgres' || kind === 'mysql';
+  const rows = SCHEDULED_IN_STORES.filter(({ at }) => at.includes(isSql ? 'statement' : 'store write'))
+    .filter(({ name }) => name !== 'lock-timeout' || kind === 'mysql')
+    .filter(({ name }) => name !== 'rival-last-funds' || ledger !== undefined);
+  return [stopIn(hook, percent, rows, isSql ? STATEMENT : WRITE)];
+}
+
+/** The faults of one hook. Each kind is drawn in about so many of 100 orders. */
+function faultsFitting(options: HooksOptions, hook: HookName, percent: number): Faults {
+  const { provider, database, ledger } = options;
+  /** Hooks that have none of these options may call the test provider. */
+  const sendsRequests = provider !== undefined || (database === undefined && ledger === undefined);
+  const half = Math.ceil(percent / 2);
+  const atRequests = [percent, half].map((each, index) =>
+    faultAt(`request of ${hook}#${index + 1}`, each, AT_REQUESTS),
+  );
+  const stops = stopsFitting(options, hook, sendsRequests ? half : percent);
+  return concatenated(faultAt(`${hook}#1`, half, AT_CALLS), ...(sendsRequests ? atRequests : []), ...stops);
+}
+
+function orderFitting(options: HooksOptions): DrawnOrder {
+  const mayWait = (options.ledger ?? options.provider ?? options.database) !== undefined;
+  const drawn = plainRecord({
+    decision: fc.constantFrom('COMMIT', 'ABORT'),
+    /** A fault at `reserve` often aborts its key, so it is rare in an order that is to be posted. */
+    reserveBeforePost: faultsFitting(options, 'reserve', 15),
+    reserveBeforeRelease: faultsFitting(options, 'reserve', 60),
+    post: faultsFitting(options, 'post', 70),
+    lookUp: faultsFitting(options, 'lookUp', 40),
+    release: faultsFitting(options, 'release', 60),
+    pause: mayWait ? wait() : fc.constant([]),
+  });
+  return drawn.map(({ decision, reserveBeforePost, reserveBeforeRelease, post, lookUp, release, pause }) => {
+    if (decision === 'ABORT') return { decision, faults: [...reserveBeforeRelease, ...release] };
+    /** The kit looks up only a post that was unclear. */
+    return { decision, faults: [...reserveBeforePost, ...pause, ...post, ...(post.length > 0 ? lookUp : [])] };
+  });
+}
+
+/**
+ * Draws schedules for `runSchedule('hooks', …)`: up to four orders, each with its decision and its faults.
+ *
+ * @param options The options that `runSchedule` gets. With them, only faults are drawn that such hooks can meet.
+ */
+export function hooksSchedules(options?: HooksOptions): fc.Arbitrary<HooksSchedule> {
+  const order = options === undefined ? orderForAnyHooks() : orderFitting(options);
   const optionalOrder = inPercent(60, fc.tuple(order));
   return concatenated(optionalOrder, optionalOrder, optionalOrder, optionalOrder)
     .filter((orders) => orders.length > 0)

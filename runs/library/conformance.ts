@@ -160,6 +160,10 @@ export class ConformanceRun {
     const result = conceal(judged);
     const isAbsent = result.sink === null && hasNoProgram(this.name);
     const variable = (typeof input === 'function' && /^\w+$/.exec(input.name)?.[0]) || this.role.factory;
+    /** The first line of hooks is their largest gap. */
+    const unseen = survivesKill
+      ? result.unseen.toSpliced(Number(this.role.name === 'hooks'), 0, survivesKill)
+      : result.unseen;
     const variables = hooksOptionsIn(options);
     const inCode = {
       ...(typeof input !== 'string' && { variable }),
@@ -171,7 +175,7 @@ export class ConformanceRun {
       target: this.shown,
       ...(flags.length > 0 && { options: flags.join(' ') }),
       ...((this.place !== undefined || typeof input !== 'string' || variables.length > 0) && { inCode }),
-      unseen: [...(survivesKill ? [survivesKill] : []), ...result.unseen, ...(isAbsent ? [NO_PROGRAM] : [])],
+      unseen: [...unseen, ...(isAbsent ? [NO_PROGRAM] : [])],
     };
   }
 

@@ -6,7 +6,9 @@ import type { ConformanceOptions } from './conformance-plan.ts';
 /** The compiler keeps this complete. */
 const OPTIONS: Readonly<Record<keyof ConformanceOptions, true>> = {
   ledger: true,
+  provider: true,
   database: true,
+  replicas: true,
   always: true,
   probe: true,
   startCmd: true,

@@ -49,6 +49,8 @@ export class SuiteTests {
   private readonly tests: readonly Test[];
   private readonly verdicts = new Map<Test, Verdict>();
   private readonly explained: { readonly cause: Cause; readonly test: Test }[] = [];
+  /** Some case or schedule has held, or has shown a violation. */
+  private hasVerdict = false;
   private begun: { readonly run: ConformanceRun; readonly suite: SuiteInPieces } | undefined;
 
   constructor(role: RoleName, target: AnyTarget, options: ConformanceOptions, tests: readonly Test[]) {
@@ -75,6 +77,8 @@ export class SuiteTests {
     const verdicts = [...this.verdicts.values()];
     if (verdicts.every(({ is }) => is === 'skipped'))
       throw testFailure(`nothing was judged: ${verdicts.at(-1)?.text ?? 'no case was run'}`);
+    if (!this.hasVerdict && !this.leaveToGate())
+      throw testFailure(`nothing was judged: see the test ${this.tests[0]?.id}`);
     if (this.begun === undefined || verdicts.some(({ is }) => is === 'failed')) return undefined;
     const { run, suite } = this.begun;
     const { unseen } = run.described(suite.result(run.shown));
@@ -112,6 +116,7 @@ export class SuiteTests {
     const isOwn = ({ suite, name }: Check): boolean =>
       suite === 'schedules' || result.cases.some(({ id }) => id === name);
     const checks = conformanceChecks(result).filter(isOwn);
+    this.hasVerdict ||= checks.some(({ verdict }) => verdict === 'held' || verdict === 'violated');
     const problems = [...causesOf(checks).map((cause) => this.explanationOf(cause, test)), ...openMessages(checks)];
     /** A timer that never fires can show as any failure: a missing response, a missing retry, or a start that does not end. */
     const hints = areTimersFake() ? [FAKE_TIMERS] : [];

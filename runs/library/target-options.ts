@@ -29,9 +29,11 @@ export type TargetOptions = HooksOptions & { readonly [name in (typeof VALUED)[n
 
 /** The texts that may hold a password. */
 export const commandsIn = (options: TargetOptions): readonly string[] => {
-  const { database } = options;
-  const ofDatabase = [database, Object(database).setup].filter((each) => typeof each === 'string');
-  return [...VALUED.flatMap((name) => options[name] ?? []), ...ofDatabase];
+  const { database, provider } = options;
+  const ofHooks = [database, Object(database).setup, provider, Object(provider).run].filter(
+    (each) => typeof each === 'string',
+  );
+  return [...VALUED.flatMap((name) => options[name] ?? []), ...ofHooks];
 };
 
 /** The flags that let the harness bring about more faults, or judge more. */
@@ -39,7 +41,8 @@ export const meansIn = (options: TargetOptions): readonly string[] => [
   ...VALUED.filter((name) => /Cmd$|^(standby|cardKey)$/.test(name) && options[name] !== undefined).map(flagOf),
   ...(options.powerLoss === true ? [flagOf('powerLoss')] : []),
   ...(options.leftStanding === 'fail' ? ['--left-standing fail'] : []),
-  ...hooksOptionsIn(options),
+  ...hooksOptionsIn(options).filter((name) => name !== 'replicas' || options.replicas !== 1),
+  ...(typeof options.provider === 'object' ? ['a service that the test starts'] : []),
   ...(typeof options.database === 'object' ? ['a database server that the test starts'] : []),
 ];
 

@@ -53,8 +53,8 @@ const bytesOf = (path: string): Buffer => Buffer.from(orThrow(path, readBytes(pa
 
 /** Most hooks have no file, and start sooner without its reader. */
 const readFile: OpenOptions['readFile'] = async (path) => {
-  const { HOOKS_FILE, withoutSamples } = await import('../../conformance/hooks/file/file.ts');
-  return withoutSamples(await (await import('../inputs/document-file.ts')).fileFrom(path, HOOKS_FILE));
+  const { SIDECAR_FILE, withoutSamples } = await import('../../conformance/hooks/file/file.ts');
+  return withoutSamples(await (await import('../inputs/document-file.ts')).fileFrom(path, SIDECAR_FILE));
 };
 
 /** Neither file is ever quoted: both hold secrets. */

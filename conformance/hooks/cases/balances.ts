@@ -1,163 +1,178 @@
 /**
- * Hooks with books of their own may keep each key's record right, and still move a balance twice. One account goes through
- * one situation after the other, and after each a gauge says whether its balance is right.
+ * Hooks may keep the record of each key right, and still move a balance twice. One account goes through repeats, concurrent calls and
+ * kills, and its balance is checked after each of them. An account may have limits of any kind, so the responses are not checked.
  */
 import { sleep } from '../../../io/clock.ts';
 import { NotReached } from '../../../io/could-not-run.ts';
-import type { HookName } from '../../../kit/sink/hooks.ts';
-import { Account, hookOf, type Write } from '../money/account.ts';
+import { type HookName, hookFor } from '../../../kit/sink/hooks.ts';
+import type { Attempt } from '../interruptions/interrupt.ts';
+import { Interrupter } from '../interruptions/loop.ts';
+import { COPY, CROWDS, KILL, OTHER_ORDERS, OVERTAKING_RELEASE } from '../interruptions/table.ts';
 import { newAccount } from '../money/accounts.ts';
-import { Funds } from '../money/funds.ts';
-import { Breakpoints } from '../pause-points/breakpoints.ts';
-import { noteAnswer, type Order } from '../trial/history.ts';
+import { OUTSIDE_STORES } from '../pause-points/pause-points.ts';
+import { kitHookOf, noteAnswer, type Order } from '../trial/history.ts';
 import { RULE_OF } from '../trial/judge.ts';
 import { SETTLING_MS } from '../trial/retries.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { Account, type Write } from './account.ts';
+import { Funds } from './funds.ts';
 
-const CROWD = 4;
-/** Of one hook. Each call that is killed uses up an order. */
-const MOST_KILLED_CALLS = 7;
-/** Shares of the time that a call takes. */
-const MOMENTS = [0.15, 0.35, 0.55, 0.7, 0.85];
+/** Without a ledger, each attempt that pays uses up an order of the vendor's stock. */
+const MOST_POINTS = { kills: 7, races: 12, racesThatPay: 2 } as const;
 
-/** What is wrong with the balance, if anything. */
-type Gauge = () => Promise<string | undefined>;
-type Play = (orders: readonly Order[]) => Promise<unknown>;
-type Situation = readonly [blamed: Write, what: string, play: () => Promise<unknown>];
-
-function situationsOf(trial: HooksTrial, account: Account, breakpoints: Breakpoints, write: Write): Situation[] {
-  const hook = hookOf(write);
-  const withOrders = (count: number, play: Play) => async () => {
-    const orders: Order[] = [];
-    while (orders.length < count) orders.push(await account.readyFor(write));
-    await play(orders);
-    for (const order of orders) await account.finish(hook, order);
-  };
-  const atOnce = (orders: readonly Order[]) => Promise.all(orders.map((order) => account.finish(hook, order)));
-  const copies = async (orders: readonly Order[]) => {
-    const calls = orders.flatMap((order) => Array.from({ length: CROWD }, () => trial.driver.ask(hook, order)));
-    for (const { order, outcome } of await Promise.all(calls)) await account.judgeRefusal(hook, order, outcome);
-  };
-  const firstTries: Play = (orders) =>
-    Promise.all(orders.map((order) => trial.driver.ask(hook, order).then(noteAnswer)));
-  /** The calls pile up behind one that is stopped at its first change, so they overlap however slowly they are sent. */
-  const piledUp = (play: Play) => async (orders: readonly Order[]) => {
-    const ahead = await account.readyFor(write);
-    const callAhead = () => account.finish(hook, ahead);
-    await breakpoints.overlapAt(1, callAhead, () => play(orders));
-  };
-  /** Hooks may turn calls away while another is stopped, so the retries begin only after that. */
-  const crowd: Play = async (orders) => {
-    await piledUp(firstTries)(orders);
-    await atOnce(orders);
-  };
-  const twice = (between: () => unknown) =>
-    withOrders(1, async (orders) => {
-      await atOnce(orders);
-      await between();
-      for (const order of orders) await trial.driver.ask(hook, order);
-    });
-  const restarted: Situation = [
-    write,
-    `a ${write} that was repeated after a restart`,
-    twice(() => trial.driver.kill()),
-  ];
-  return [
-    [write, `one ${write}`, withOrders(1, atOnce)],
-    [write, `a repeated ${write}`, twice(() => {})],
-    [write, `${CROWD} copies of a ${write} at once`, withOrders(1, piledUp(copies))],
-    [write, `a ${write} for each of ${CROWD} keys at once`, withOrders(CROWD, crowd)],
-    ...(trial.options.target.cannotCrash === null ? [restarted] : []),
-  ];
-}
-
-async function killsOf(
-  trial: HooksTrial,
-  account: Account,
-  breakpoints: Breakpoints,
-  write: Write,
-): Promise<readonly Situation[]> {
-  if (trial.options.target.cannotCrash !== null) return [];
-  const hook = hookOf(write);
-  const { ms, changes } = await account.usualCall(write, breakpoints);
-  const points = await breakpoints.killPointsAmong(changes, write, MOST_KILLED_CALLS);
-  const atPoint = (point: number) => (order: Order) => breakpoints.killAt(point, () => trial.driver.ask(hook, order));
-  const atMoment = (share: number) => (order: Order) =>
-    Promise.all([trial.driver.ask(hook, order), sleep(share * ms).then(() => trial.driver.kill())]);
-  const kills = points.length > 0 ? points.map(atPoint) : MOMENTS.map(atMoment);
-  return kills.map((callAndKill): Situation => {
-    const play = async (): Promise<void> => {
-      const order = await account.readyFor(write);
-      await callAndKill(order);
-      await account.finish(hook, order);
-    };
-    return [write, `a ${write} that was killed at work`, play];
-  });
-}
-
-function outOfOrder(trial: HooksTrial, account: Account): Situation[] {
-  const late = (ready: Write, last: HookName) => async () =>
-    trial.driver.ask('reserve', await account.finish(last, await account.readyFor(ready)));
-  const overlapping = (share: number) => async () => {
-    const ms = share * (await account.usualCall('reserve')).ms;
-    const order = await account.readyFor('reserve');
-    await Promise.all([trial.driver.ask('reserve', order), sleep(ms).then(() => account.finish('release', order))]);
-  };
-  return [
-    ['release', 'a release without a hold', async () => account.finish('release', await account.readyFor('reserve'))],
-    ['reserve', 'a reserve that was repeated after its post', late('post', 'post')],
-    ['reserve', 'a reserve that was repeated after its release', late('release', 'release')],
-    ['release', 'a release that overtook its reserve', late('reserve', 'release')],
-    ...[0, ...MOMENTS].map(
-      (share): Situation => ['release', 'a release that overlapped its reserve', overlapping(share)],
-    ),
-  ];
-}
-
-async function settled(gauge: Gauge): Promise<string | undefined> {
-  if ((await gauge()) === undefined) return undefined;
+/** What is wrong with the balance, if that is still so after the time that a balance may lag. */
+async function lasting<Wrong>(look: () => Promise<Wrong | undefined>): Promise<Wrong | undefined> {
+  if ((await look()) === undefined) return undefined;
   await sleep(SETTLING_MS);
-  return gauge();
+  return look();
 }
 
-export async function balances(trial: HooksTrial): Promise<void> {
-  const { canReserve, callsProvider, driver } = trial;
-  const hasLedger = driver.accounts !== undefined;
-  const { audit } = driver.fixture;
-  const account = new Account(trial);
-  const funds = audit === undefined && !hasLedger ? new Funds(trial, account) : undefined;
-  /** Hooks that have answered have made their tables. */
-  await (funds?.calibrate() ?? trial.finish('lookUp', account.order()));
-  if (funds !== undefined)
-    trial.unseen.add('balances other than the available amount of one account. A `ledger` shows all');
-  const before = audit && (await settled(audit));
-  if (before !== undefined) throw new NotReached(`before any call of this case, ${before}`);
-  const gauge: Gauge = audit ?? (async () => funds?.mismatch());
-  const judge = async (situations: readonly Situation[]): Promise<void> => {
-    for (const [hook, what, play] of situations) {
-      trial.driver.beginStory();
-      account.amount += 2;
-      account.inLedger = newAccount();
-      await play();
-      const wrong = await settled(gauge);
-      if (wrong !== undefined) trial.report({ hook, code: 'hooks/wrong-balance', saw: `after ${what}, ${wrong}` });
-      await trial.money.afterCalls();
-      trial.check({ clause: RULE_OF[hook], ok: true, saw: `the balance is right after ${what}` });
-    }
-  };
-  const writes: Write[] = canReserve ? ['reserve', 'post', 'release'] : ['post'];
-  const breakpoints = await Breakpoints.open(trial);
-  for (const write of writes) await judge(situationsOf(trial, account, breakpoints, write));
-  /** Only now is there an effect, by which the place of the books is found. */
-  for (const write of writes) await judge(await killsOf(trial, account, breakpoints, write));
-  if (canReserve) await judge(outOfOrder(trial, account));
-  if (!driver.canReverse || callsProvider) return;
-  /** A refund need not go back to the free funds. */
-  await account.plain('reverse');
-  if (funds !== undefined && !(await funds.areDue())) {
-    trial.warn('one reverse does not add its amount to the free funds, so what it does to balances is not seen');
-    return;
+class BalanceCase {
+  private readonly trial: HooksTrial;
+  private readonly account: Account;
+  /** Only if neither a ledger nor an invariant shows the balances. */
+  private readonly funds: Funds | undefined;
+
+  constructor(trial: HooksTrial) {
+    this.trial = trial;
+    this.account = new Account(trial);
+    this.funds = trial.seesBalances ? undefined : new Funds(trial, this.account);
   }
-  await judge(situationsOf(trial, account, breakpoints, 'reverse'));
-  await judge(await killsOf(trial, account, breakpoints, 'reverse'));
+
+  async run(): Promise<void> {
+    const { trial, account, funds } = this;
+    await this.begin();
+    await this.meetAll(trial.canReserve ? ['reserve', 'post', 'release'] : ['post']);
+    if (trial.canReserve) await this.meetCallsOutOfOrder();
+    if (!trial.driver.canReverse || trial.driver.hasProviderRecords) return;
+    /** A refund need not go back to the free funds. */
+    await account.plain('reverse');
+    if (funds === undefined || (await funds.areDue())) await this.meetAll(['reverse']);
+    else trial.warn('one reverse does not add its amount to the free funds, so what it does to balances is not seen');
+  }
+
+  private async begin(): Promise<void> {
+    const { trial, account, funds } = this;
+    const { audit } = trial.driver.fixture;
+    /** Hooks that have answered have made their tables. */
+    await (funds?.calibrate() ?? trial.finish('lookUp', account.order()));
+    trial.freeFunds = funds;
+    if (funds !== undefined)
+      trial.unseen.add('balances other than the available amount of one account. A `ledger` shows all');
+    const before = audit && (await lasting(audit));
+    if (before !== undefined) throw new NotReached(`before any call of this case, ${before}`);
+  }
+
+  /** The simpler situations of all hooks come first, so that no hook is blamed for what its rival does alone. */
+  private async meetAll(writes: readonly Write[]): Promise<void> {
+    const interrupters = new Map<Write, Interrupter>();
+    for (const write of writes) {
+      interrupters.set(write, await this.interrupterOf(write));
+      await this.meetRepeats(write);
+    }
+    for (const interrupter of interrupters.values()) await interrupter.tryEach(CROWDS, 1);
+    for (const interrupter of interrupters.values()) {
+      this.account.amount += 2;
+      await interrupter.tryEach([KILL], MOST_POINTS.kills);
+    }
+    for (const [write, interrupter] of interrupters) await this.meetRivals(write, interrupter);
+  }
+
+  /** The cases `hooks-…-statements` try the same rivals in stores. */
+  private async meetRivals(write: Write, interrupter: Interrupter): Promise<void> {
+    const hasLedger = this.trial.driver.accounts !== undefined;
+    const pays = kitHookOf(write) === 'post';
+    /** The reservations that this case gives back make up for the payments of these races, but post-only hooks have none. */
+    if (!hasLedger && (write === 'reverse' || !this.trial.canReserve)) return;
+    const otherOrders = OTHER_ORDERS.filter(({ name }) => hasLedger || pays || name !== 'rival-post');
+    const most = pays && !hasLedger ? MOST_POINTS.racesThatPay : MOST_POINTS.races;
+    this.account.amount += 2;
+    await interrupter.tryEach([COPY, ...otherOrders, OVERTAKING_RELEASE], most, OUTSIDE_STORES);
+  }
+
+  private interrupterOf(write: Write): Promise<Interrupter> {
+    const { trial, account } = this;
+    return Interrupter.of(trial, {
+      hook: write,
+      checks: 'no call',
+      ready: () => this.newStory(write),
+      otherOrder: (hook) => account.readyFor(hook === kitHookOf(write) ? write : (hook as Write)),
+      conclude: (attempt) => this.conclude(write, attempt),
+    });
+  }
+
+  private async conclude(write: Write, { called, rivals, plannedRivals, lastWriter, row }: Attempt): Promise<void> {
+    const { account } = this;
+    for (const answered of [called, ...rivals])
+      await account.judgeRefusal(answered.hook, answered.order, answered.outcome);
+    /** The kit repeats a call that was killed, also if a function has gone on with that call. */
+    if (row !== KILL) for (const answered of [called, ...rivals]) noteAnswer(answered);
+    const isOvertaken = row === OVERTAKING_RELEASE;
+    if (!isOvertaken) await account.finish(called.hook, called.order);
+    for (const rival of plannedRivals) await account.finish(...rival);
+    if (row === undefined) return this.check(write, `one ${write}`, called.order);
+    if (row === KILL) return this.check(write, `a ${write} that was killed at work`, called.order);
+    const [hook, order] = lastWriter;
+    return this.check(isOvertaken ? 'release' : (hookFor(hook, order.call) as Write), 'these concurrent calls', order);
+  }
+
+  private async meetRepeats(write: Write): Promise<void> {
+    const { trial, account } = this;
+    for (const restarts of trial.canKill ? [false, true] : [false]) {
+      account.amount += 2;
+      const order = await account.finish(kitHookOf(write), await this.newStory(write));
+      if (restarts) await trial.driver.kill();
+      await trial.driver.ask(kitHookOf(write), order);
+      await this.check(write, restarts ? `a ${write} that was repeated after a restart` : `a repeated ${write}`, order);
+    }
+  }
+
+  private async meetCallsOutOfOrder(): Promise<void> {
+    const { trial, account } = this;
+    const unreserved = await account.finish('release', await this.newStory('reserve'));
+    await this.check('release', 'a release without a hold', unreserved);
+    const lateReserves: readonly (readonly [blamed: Write, what: string, readyFor: Write, end: HookName])[] = [
+      ['reserve', 'a reserve that was repeated after its post', 'post', 'post'],
+      ['reserve', 'a reserve that was repeated after its release', 'release', 'release'],
+      ['release', 'a release that overtook its reserve', 'reserve', 'release'],
+    ];
+    for (const [blamed, what, readyFor, end] of lateReserves) {
+      account.amount += 2;
+      const order = await account.finish(end, await this.newStory(readyFor));
+      await trial.driver.ask('reserve', order);
+      await this.check(blamed, what, order);
+    }
+  }
+
+  private newStory(write: Write): Promise<Order> {
+    this.trial.driver.beginStory();
+    this.account.inLedger = newAccount();
+    return this.account.readyFor(write);
+  }
+
+  /** Checks the balance. Without a ledger, the open reservations then give their funds back for the next orders. */
+  private async check(blamed: Write, what: string, order: Order): Promise<void> {
+    const { trial, account } = this;
+    await this.expectRightBalance(blamed, what, order);
+    const open = trial.driver.accounts === undefined ? account.openReservations : [];
+    for (const each of open) await account.finish('release', each);
+    if (open[0] !== undefined)
+      await this.expectRightBalance('release', 'one release of each open reservation', open[0]);
+  }
+
+  private async expectRightBalance(hook: Write, what: string, order: Order): Promise<void> {
+    const { trial, funds } = this;
+    const { audit } = trial.driver.fixture;
+    const broken = audit && (await lasting(audit));
+    const wrong =
+      broken === undefined
+        ? funds && (await lasting(() => funds.mismatch(hook)))
+        : { saw: broken, isOfInvariant: true as const };
+    if (wrong !== undefined)
+      trial.reportBalance({ ...wrong, hook, code: 'hooks/wrong-balance', saw: `after ${what}, ${wrong.saw}` }, order);
+    await trial.money.afterCalls();
+    trial.check({ clause: RULE_OF[hook], ok: true, saw: `the balance is right after ${what}` });
+  }
 }
+
+export const balances = (trial: HooksTrial): Promise<void> => new BalanceCase(trial).run();

@@ -3,38 +3,55 @@
 import type { CaseRow } from '../../../harness/case-row.ts';
 import { sleep } from '../../../io/clock.ts';
 import type { HookCall, HookName } from '../../../kit/sink/hooks.ts';
-import { meetStatements } from '../database/statement-cases.ts';
+import { applicable, atRequest } from '../interruptions/table.ts';
 import { untilIdle } from '../pause-points/idle.ts';
 import type { Order } from '../trial/history.ts';
 import { RULE_OF } from '../trial/judge.ts';
-import { ended, expectReleased, held } from '../trial/steps.ts';
-import { type Demands, type HooksTrial, NO_DATABASE, NO_LEDGER, NO_PROVIDER } from '../trial/trial.ts';
+import { ended, expectReleased, held, posted } from '../trial/steps.ts';
+import type { Demands, HooksTarget, HooksTrial } from '../trial/trial.ts';
 import { balances } from './balances.ts';
-import { acrossRestarts, faultsFor, meetFaults, meetOutage, meetSilence, unconfirmed } from './fault-cases.ts';
 import { killAtWork } from './kills.ts';
 import { competeForLastFunds } from './last-funds.ts';
 import { otherActs } from './other-acts.ts';
 import { lookUpMeetsPost, releaseMeetsReserve, SLOW } from './races.ts';
+import { expectServiceInUse, meetFaults, meetOutage, meetSilence, unconfirmed } from './request-faults.ts';
 import { reversals } from './reversals.ts';
+import { meetStoreFaults } from './store-faults.ts';
 import { letTimePass } from './time.ts';
 
-/** Why a case that needs this does not apply. */
-export const NEEDS = {
+type Need = (trial: HooksTrial) => string | null;
+
+const targetOf = ({ options }: HooksTrial): HooksTarget => options.target as HooksTarget;
+
+/** Each says why a case that needs this does not apply. These are known before the hooks start. */
+const NEEDS_OF_TARGET = {
+  requests: ({ driver }) =>
+    driver.sendsRequests ? null : 'only for hooks that call a `provider`, the test provider or a mock',
+  'provider records': ({ driver }) =>
+    driver.hasProviderRecords ? null : 'only for hooks that call a provider which the harness mocks',
+  database: (trial) => (targetOf(trial).stores?.size ? null : 'only for hooks with a `database`'),
+  ledger: (trial) =>
+    (targetOf(trial).ledger ?? trial.source.file?.spec.ledger) ? null : 'only for hooks with a `ledger`',
+} as const satisfies Record<string, Need>;
+
+const NEEDS = {
+  ...NEEDS_OF_TARGET,
   holds: (trial) => (trial.canReserve ? null : 'only for hooks that can reserve'),
-  provider: (trial) => (trial.callsProvider ? null : NO_PROVIDER),
-  acts: (trial) => (trial.driver.sight === 'answers' ? 'only for hooks whose books the test can read' : null),
-  reverse: ({ driver: { canReverse, sight } }) =>
-    !canReverse ? 'only for hooks with reverse' : sight === 'mock' ? 'reverse is not tested at a mock' : null,
-  refusals: (trial) => (faultsFor(trial, [{ name: 'refused' }]).length > 0 ? null : 'the file leaves out "refused"'),
-  balance: ({ driver, callsProvider, canReserve, source }) =>
-    (driver.fixture.audit ?? driver.accounts) !== undefined ||
-    (canReserve && !callsProvider && source.file?.sample === undefined)
+  acts: (trial) => (trial.driver.records === 'answers' ? 'only for hooks whose books the test can read' : null),
+  reverse: ({ driver: { canReverse, records } }) =>
+    !canReverse ? 'only for hooks with reverse' : records === 'mock' ? 'reverse is not tested at a mock' : null,
+  refusals: (trial) =>
+    applicable([atRequest('refused')], trial, 'post').length > 0 ? null : 'the file leaves out "refused"',
+  balance: ({ driver, seesBalances, canReserve, source }) =>
+    seesBalances || (canReserve && !driver.sendsRequests && source.file?.sample === undefined)
       ? null
       : 'only for hooks whose balances the test can read; a `ledger` shows them, as an option of a test or in an effects file',
-  database: ({ driver }) => (driver.fixture.database === undefined ? NO_DATABASE : null),
-  ledger: ({ driver }) => (driver.accounts === undefined ? NO_LEDGER : null),
   kills: (trial) => trial.options.target.cannotCrash,
-} as const satisfies Record<string, (trial: HooksTrial) => string | null>;
+} as const satisfies Record<string, Need>;
+
+/** Why a case with these needs does not apply, or null if it does. */
+export const unmet = (needs: HooksCase['needs'], trial: HooksTrial): string | null =>
+  needs.map((need) => NEEDS[need](trial)).find((why) => why !== null) ?? null;
 
 export interface HooksCase extends CaseRow, Demands {
   readonly needs: readonly (keyof typeof NEEDS)[];
@@ -47,6 +64,11 @@ export const define = (id: string, title: string, needs: HooksCase['needs'], run
   clauses: Object.values(RULE_OF).filter((rule) => rule !== RULE_OF.reverse || needs.includes('reverse')),
   hint: 'see the duties in docs/hooks.md',
   needs,
+  whyNotStarted: (trial) =>
+    unmet(
+      needs.filter((need) => need in NEEDS_OF_TARGET),
+      trial,
+    ),
   run,
 });
 
@@ -121,10 +143,11 @@ async function releaseBeside(trial: HooksTrial, one: Order, other: Order): Promi
 const HOOKS = ['reserve', 'post', 'release', 'lookUp'] as const;
 const perHook = (id: string, title: string, run: (trial: HooksTrial, hook: HookName) => Promise<void>) =>
   HOOKS.map((hook) => {
-    const needs = hook === 'reserve' || hook === 'release' ? (['provider', 'holds'] as const) : (['provider'] as const);
+    const needs = hook === 'reserve' || hook === 'release' ? (['requests', 'holds'] as const) : (['requests'] as const);
     return define(`${hook.toLowerCase()}-${id}`, `${hook} ${title}`, needs, async (trial) => {
       /** Hooks that have just started may turn a call away, which would then meet no fault. */
-      if (hook === 'reserve') await ended(trial, await held(trial), 'release');
+      await posted(trial);
+      expectServiceInUse(trial);
       await run(trial, hook);
     });
   });
@@ -135,7 +158,7 @@ const STATEMENT_CASES = ([...HOOKS, 'reverse'] as const).map((hook) =>
     `${hook.toLowerCase()}-statements`,
     `${hook} is stopped before each of its statements, and meets a concurrent call or a fault.`,
     ['database', ...NEEDS_OF_HOOK[hook]],
-    (trial) => meetStatements(trial, hook),
+    (trial) => meetStoreFaults(trial, hook),
   ),
 );
 
@@ -166,10 +189,7 @@ export const HOOKS_CASES: readonly HooksCase[] = [
   }),
   ...perHook('meets-faults', 'meets every fault of the provider, at each of its requests.', meetFaults),
   ...perHook('meets-outage', 'fails many times in a row, until the provider is back.', meetOutage),
-  define('restart-between-tries', 'The hooks are killed after a try that stayed unclear.', ['kills'], async (trial) => {
-    if (!trial.callsProvider) return killAtWork(trial);
-    for (const hook of trial.canReserve ? HOOKS.slice(0, 3) : (['post'] as const)) await acrossRestarts(trial, hook);
-  }),
+  define('restart-between-tries', 'The hooks are killed after a try that stayed unclear.', ['kills'], killAtWork),
   define(
     'release-meets-reserve',
     'A release and its reserve overlap, in either order.',
@@ -228,29 +248,34 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     await overtake(trial, () => {});
     const order = trial.driver.order();
     const reserving = trial.driver.ask('reserve', order, SLOW);
-    await sleep(trial.callsProvider ? 50 : 0);
+    await sleep(trial.driver.sendsRequests ? 50 : 0);
     await trial.finish('release', order).finally(() => reserving);
     await expectReleased(trial, order, 'hooks/overtaken');
   }),
   define('overtaking-restart', 'The hooks are killed between a release and its reserve.', ['holds', 'kills'], (trial) =>
     overtake(trial, () => trial.driver.kill()),
   ),
-  define('declined', 'The provider declines a reserve, and a post.', ['provider', 'refusals'], async (trial) => {
-    const order = Object.assign(await held(trial), { isDeclined: true } as const);
-    await repeated(trial, 'post', order, () => {});
-    await trial.finish('lookUp', order);
-    if (!trial.canReserve || !trial.driver.provider.books.hasHolds) return;
-    for (const hooks of [['reserve', 'release'], ['release']] as const) {
-      const other = Object.assign(trial.driver.order(), { isDeclined: true } as const);
-      for (const hook of hooks) await trial.finish(hook, other);
-    }
-  }),
+  define(
+    'declined',
+    'The provider declines a reserve, and a post.',
+    ['provider records', 'refusals'],
+    async (trial) => {
+      const order = Object.assign(await held(trial), { isDeclined: true } as const);
+      await repeated(trial, 'post', order, () => {});
+      await trial.finish('lookUp', order);
+      if (!trial.canReserve || !trial.driver.provider.books.hasHolds) return;
+      for (const hooks of [['reserve', 'release'], ['release']] as const) {
+        const other = Object.assign(trial.driver.order(), { isDeclined: true } as const);
+        for (const hook of hooks) await trial.finish(hook, other);
+      }
+    },
+  ),
   define(
     'acts',
     'Acts have other amounts, currencies and payees, which the books must show.',
     ['acts'],
     async (trial) => {
-      if (trial.driver.sight !== 'test provider') return otherActs(trial);
+      if (trial.driver.records !== 'test provider') return otherActs(trial);
       for (const act of ACTS)
         await ended(trial, await held(trial, { act, childId: `Zo\u00eb ${act.account}`.slice(0, 99) }), 'post');
     },
@@ -258,7 +283,7 @@ export const HOOKS_CASES: readonly HooksCase[] = [
   define(
     'a-day-later',
     'A day passes after a lost reply, and the provider forgets its keys.',
-    ['provider'],
+    ['provider records'],
     async (trial) => {
       const [short, holdMs] = [await held(trial), 3 * DAY_MS];
       const [long, post] = [

@@ -32,7 +32,7 @@ function replaced(value: unknown, old: unknown, other: unknown): unknown {
 
 export async function otherActs(trial: HooksTrial): Promise<void> {
   const first = await posted(trial);
-  const kept = leavesOf(await trial.driver.records(first));
+  const kept = leavesOf(await trial.driver.fieldsOf(first));
   let isCompared = false;
   for (const [name, value] of leavesOf(first.call.act, 'act')) {
     /** A short value may be there by chance. */
@@ -48,7 +48,7 @@ export async function otherActs(trial: HooksTrial): Promise<void> {
           ...order.call,
           reservationReference: hook === 'reserve' ? (called.reference ?? '') : order.call.reservationReference,
         };
-        const got = new Map(leavesOf(await trial.driver.records(order)));
+        const got = new Map(leavesOf(await trial.driver.fieldsOf(order)));
         const is = got.get(place ?? '');
         /** A hold may not have the member yet. */
         if (is === undefined || (hook === 'reserve' && !isSame(is, value))) continue;

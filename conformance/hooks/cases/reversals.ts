@@ -1,25 +1,10 @@
 /** Compensations. To the kit each is a post with a parent, so it has the duties of a post. */
 import { NotApplicable } from '../../../io/could-not-run.ts';
 import type { Order } from '../trial/history.ts';
-import { ended, held, posted } from '../trial/steps.ts';
+import { ended, held, posted, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { acrossRestarts, meetFaults, meetOutage, meetSilence, unconfirmed } from './fault-cases.ts';
 import { SLOW } from './races.ts';
-
-/** It gives back a little less, so that its own act can be told from that of its parent. */
-export function reversalOf(trial: HooksTrial, parent: Order): Order {
-  const { act, compositeId, childId, handleId, reservationId } = parent.call;
-  const order = trial.driver.order({
-    act: trial.callsProvider ? { ...act, amount: Number(act.amount) - 100 } : act,
-    childId,
-    holdMs: 0,
-    parent: compositeId,
-    parentKey: trial.canReserve ? handleId : reservationId,
-    parentReservationId: trial.canReserve ? reservationId : '',
-    parentReference: parent.reference ?? '',
-  });
-  return Object.assign(order, { parent });
-}
+import { acrossRestarts, meetFaults, meetOutage, meetSilence, unconfirmed } from './request-faults.ts';
 
 const ready = async (trial: HooksTrial): Promise<Order> => reversalOf(trial, await posted(trial));
 
@@ -37,7 +22,7 @@ async function reversesElsewhere(trial: HooksTrial): Promise<boolean> {
 }
 
 export async function reversals(trial: HooksTrial): Promise<void> {
-  if (trial.callsProvider && !trial.source.isReversible && (await reversesElsewhere(trial)))
+  if (trial.driver.hasProviderRecords && !trial.source.isReversible && (await reversesElsewhere(trial)))
     throw new NotApplicable('reverse does not use the refunds of the test provider; "reversible:" demands that');
   const parent = await posted(trial);
   const twin = await ended(
@@ -46,22 +31,31 @@ export async function reversals(trial: HooksTrial): Promise<void> {
     'post',
   );
   for (const order of [reversalOf(trial, parent), reversalOf(trial, twin)]) {
-    if (trial.options.target.cannotCrash === null) await trial.driver.kill();
+    if (trial.canKill) await trial.driver.kill();
     for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.finish(hook, order);
     await trial.call('post', order);
   }
   const order = await ready(trial);
   await trial.together([1, 2, 3].map(() => ['post', order, SLOW]));
   await ended(trial, order, 'post');
-  if (!trial.callsProvider) return void trial.unseen.add('what reverse does to the books');
-  const other = await posted(trial);
-  await trial.finish('post', Object.assign(reversalOf(trial, other), { isDeclined: true } as const));
-  await ended(trial, reversalOf(trial, other), 'post');
+  if (trial.driver.hasProviderRecords) await declineRefund(trial);
+  else if (!trial.seesBalances) trial.unseen.add('what reverse does to the books');
+  const sendsRequests = trial.driver.history.calls.some((called) => called.order === order && called.sent.length > 0);
+  if (sendsRequests) await meetRequestFaults(trial);
+}
+
+async function declineRefund(trial: HooksTrial): Promise<void> {
+  const payment = await posted(trial);
+  await trial.finish('post', Object.assign(reversalOf(trial, payment), { isDeclined: true } as const));
+  await ended(trial, reversalOf(trial, payment), 'post');
+}
+
+async function meetRequestFaults(trial: HooksTrial): Promise<void> {
   await meetFaults(trial, 'post', [ready]);
   await acrossRestarts(trial, 'post', ready);
   await meetSilence(trial, 'post', ready);
   const open = await unsure(trial);
-  trial.driver.passDay();
+  if (trial.driver.hasProviderRecords) trial.driver.passDay();
   await ended(trial, open, 'post');
   if ((await trial.call('lookUp', await unsure(trial))).sent.length > 0) {
     await meetFaults(trial, 'lookUp', [unsure]);

@@ -1,8 +1,10 @@
 /** Time passes: a reservation must last for its `seconds`, and a key that has ended must stay known. */
+
 import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
-import { type HooksClock, whyTimeStands } from '../time/hooks-clock.ts';
+import type { HooksClock } from '../time/hooks-clock.ts';
 import { isClear, type Order } from '../trial/history.ts';
 import type { Suspect } from '../trial/judge.ts';
+import { whyJobsMustNotRunEarly, whyTimeStands } from '../trial/parts.ts';
 import { answered, ended, expectReleased, held, posted } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
@@ -15,25 +17,19 @@ const LEAST_LEFT_MS = 10_000;
 const MORE_THAN_A_DAY_MS = 25 * 3_600_000;
 const LATE_TRIES = 3;
 
-const BOOKS_ELSEWHERE = 'the books are not in `dataDir` (FINALITY_DATA_DIR), and no `database` is given';
-const PAST_THE_RELAY = 'the hooks do not connect to `databaseUrl`, so their books may be in any database';
 const KILLED_IN_SKIP = `${WITHOUT_TIME}, by a timer: an uncaught error ended the hooks while time was skipped`;
 const CLOCKS_DISAGREE =
-  'the hooks do not work while their clock and that of their database disagree. A server that the test starts moves with them';
+  'the hooks do not work while their clock and that of their service or store disagree. A server that the test starts moves with them';
 
-/** Books that others may use must not meet jobs that run early. It may start the hooks anew. */
+/** It may start the hooks anew. */
 export async function clockOrWhyNot(trial: HooksTrial): Promise<HooksClock | string> {
   const { driver } = trial;
-  const { clock, database } = driver.fixture;
-  if (clock === undefined || trial.callsProvider)
-    return whyTimeStands(trial.options, driver.sight) ?? 'no clock was asked for';
-  const statements = database?.relayed.statements;
-  const trafficBefore = statements?.traffic;
-  const order = await posted(trial);
-  const isRelayed = statements?.traffic !== trafficBefore;
-  if (!isRelayed && (await driver.lookUpElsewhere(order)) !== 'absent')
-    return database === undefined ? BOOKS_ELSEWHERE : PAST_THE_RELAY;
-  await trial.finish('lookUp', order);
+  const { clock } = driver.fixture;
+  if (clock === undefined) return whyTimeStands(trial.options, trial.source) ?? 'no clock was asked for';
+  const payment = posted(trial);
+  const whyNot = await whyJobsMustNotRunEarly(driver, payment);
+  if (whyNot !== undefined) return whyNot;
+  await trial.finish('lookUp', await payment);
   await clock.rest();
   return clock.whyNot ?? clock;
 }
@@ -48,7 +44,7 @@ async function worksDespiteSkew(trial: HooksTrial): Promise<boolean> {
   const order = trial.driver.order({});
   const isReserved = !trial.canReserve || (await answered(trial, 'reserve', order)) === 'done';
   const outcome = isReserved ? await answered(trial, 'post', order) : 'unknown';
-  if (outcome !== 'done') return outcome === 'refused';
+  if (outcome !== 'done') return outcome === 'refused' && trial.canReserve;
   return (await trial.driver.ask('lookUp', order)).outcome === 'done' && trial.money.isRightOnce(order);
 }
 
@@ -70,13 +66,14 @@ async function skip(trial: HooksTrial, clock: HooksClock, end: number, text: str
   if (meanwhile.some((event) => event.type === 'note' && event.kind === 'crash'))
     trial.unmovedClocks.add(KILLED_IN_SKIP);
   for (const line of clock.unmoved) trial.unmovedClocks.add(line);
-  if (clock.isSkewed && !(await driver.aside(() => worksDespiteSkew(trial))))
-    throw withoutVerdict(trial, CLOCKS_DISAGREE);
+  /** The clock of the harness's own provider stands still too. */
+  const isSkewed = clock.isSkewed || driver.hasProviderRecords;
+  if (isSkewed && !(await driver.aside(() => worksDespiteSkew(trial)))) throw withoutVerdict(trial, CLOCKS_DISAGREE);
 }
 
 /** Many services tidy up when they start. It is tried only with a ledger, whose balances show what the start has done. */
-async function restarted({ driver, options }: HooksTrial): Promise<boolean> {
-  if (driver.accounts === undefined || options.target.cannotCrash !== null) return false;
+async function restarted({ driver, canKill }: HooksTrial): Promise<boolean> {
+  if (driver.accounts === undefined || !canKill) return false;
   await driver.kill();
   await driver.prepare();
   await driver.fixture.clock?.untilJobsEnd();

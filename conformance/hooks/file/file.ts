@@ -2,7 +2,16 @@
 
 import { MEANING_NAMES } from '../../../effects/file/answer-schema.ts';
 import { SUBJECT_KINDS } from '../../../effects/file/schema.ts';
-import { databasesOf, type Effect, routeOf, type Spec } from '../../../effects/file/spec.ts';
+import {
+  databasesOf,
+  type Effect,
+  type InstalledService,
+  isBroker,
+  isDatabase,
+  type OwnService,
+  routeOf,
+  type Spec,
+} from '../../../effects/file/spec.ts';
 import { isOwn } from '../../../effects/file/system-schema.ts';
 import { PRESETS } from '../../../effects/provider/presets/index.ts';
 import { EFFECTS_FILE, readSpec } from '../../../effects/reader/read.ts';
@@ -22,9 +31,41 @@ export interface HooksFile extends Described {
   readonly own: Effect | undefined;
   /** The effect that is counted at a provider. */
   readonly provided: Effect | undefined;
+  /** The URL of the vendor's service, if that runs already. */
+  readonly upstream?: string | undefined;
+  /** The vendor's service, if the test starts it. Its `env` and `cwd` include those of the whole file. */
+  readonly service?: (OwnService & { readonly run: string }) | undefined;
 }
 
 export const HOOKS_FILE: DocumentKind<HooksFile> = { ...EFFECTS_FILE, read: readHooksFile };
+
+/** The sidecar runs one process of the hooks, and starts nothing else. So it refuses the fields that only a test obeys. */
+export const SIDECAR_FILE: DocumentKind<HooksFile> = {
+  ...HOOKS_FILE,
+  read(value, lineOf) {
+    const file = readHooksFile(value, lineOf);
+    const pointer = file.ok ? firstFieldOfTests(file.value.spec) : undefined;
+    if (pointer === undefined) return file;
+    const remedy =
+      'Give the sidecar a file without it, and pass each URL on under "passEnv". Or give it the command of the hooks.';
+    return refused(
+      pointer,
+      'Only a test obeys this. The sidecar runs one process of the hooks, with at most one database.',
+      remedy,
+    );
+  },
+};
+
+function firstFieldOfTests(spec: Spec): string | undefined {
+  const [program, ...further] = spec.ownServices;
+  const [database] = databasesOf(spec);
+  const furtherStores = spec.isSystem ? spec.installed.filter((each) => each !== database) : [];
+  return [
+    ...spec.services.flatMap(({ name, upstream }) => (upstream === undefined ? [] : `/services/${name}/upstream`)),
+    ...[...further, ...furtherStores].map(({ name }) => `/services/${name}`),
+    ...(program.replicas > 1 ? [`/services/${program.name}/replicas`] : []),
+  ][0];
+}
 
 /** All that the sidecar gets of a file. No sample is in it. */
 export function withoutSamples({ spec, binding, urlIn }: HooksFile): Described {
@@ -58,40 +99,84 @@ function asOneProgram(spec: Spec): Spec & Pick<Described['spec'], 'database'> {
   return { ...spec, env: { ...spec.env, ...env }, cwd, database: databasesOf(spec)[0] };
 }
 
-function unfitService(spec: Spec, isBare: boolean): Parsed<never> | undefined {
-  const [database] = databasesOf(spec);
-  const place = pointerOf(database?.place ?? []);
-  if (database?.server !== undefined && database.setup !== undefined)
+const isMentioned = (name: string, { env, ownServices }: Spec): boolean =>
+  JSON.stringify([env, ownServices]).includes(`{${name}.`);
+
+function unfitStore(store: InstalledService, spec: Spec, isBare: boolean): Parsed<never> | undefined {
+  const place = pointerOf(store.place);
+  if (isBroker(store))
+    return refused(place, 'The suite for hooks starts no broker.', 'Remove it, or use `finality test effects`.');
+  if (store.server !== undefined && store.setup !== undefined)
     return refused(
       `${place}/setup`,
       'For hooks the harness creates nothing on your server.',
       'Run it yourself, or remove "server".',
     );
-  if (database !== undefined && isBare)
+  if (isBare && isDatabase(store))
     return refused(place, 'The file names no program that could use it.', 'Add one with "run", or remove it.');
-  if (spec.written.version !== 3) return undefined;
-  const [program, ...others] = spec.ownServices;
-  const [further] = [...others, ...spec.installed.filter((each) => each !== database)];
-  if (further !== undefined)
-    return refused(
-      `/services/${further.name}`,
-      'Hooks are one program, with at most one database.',
-      'Remove it, or use `finality test effects`.',
-    );
-  const written = spec.written.services[program.name] ?? {};
-  const idle = ['replicas', 'faults', 'mcp'].find((field) => field in written);
-  if (idle !== undefined)
-    return refused(`/services/${program.name}/${idle}`, `Hooks have no use for "${idle}".`, 'Remove it.');
-  if (database === undefined || JSON.stringify([spec.env, program.run]).includes(`{${database.name}.`))
-    return undefined;
+  if (!spec.isSystem || isMentioned(store.name, spec)) return undefined;
   return refused(place, 'Nothing leads the hooks to this database.', 'Add "env", with the variable for its URL.');
+}
+
+/** The first of the vendor's own services is the hooks. A second one is the HTTP service that the hooks call. */
+function unfitOwnService(spec: Spec): Parsed<never> | undefined {
+  if (spec.written.version !== 3) return undefined;
+  const [program, service, further] = spec.ownServices;
+  for (const { name } of spec.ownServices) {
+    const written = spec.written.services[name] ?? {};
+    const idle = ['faults', 'mcp', ...(name === program.name ? [] : ['replicas'])].find((field) => field in written);
+    if (idle !== undefined)
+      return refused(`/services/${name}/${idle}`, `Hooks have no use for "${idle}".`, 'Remove it.');
+  }
+  if (service === undefined) return undefined;
+  if (further !== undefined || service.kind !== 'server')
+    return refused(
+      `/services/${(further ?? service).name}`,
+      'Hooks are one program, which may call one HTTP service of yours.',
+      'Name the hooks first, and give their service a "port". For more, use `finality test effects`.',
+    );
+  if (isMentioned(service.name, spec)) return undefined;
+  return refused(
+    `/services/${service.name}`,
+    'Nothing leads the hooks to this service.',
+    `Give them {${service.name}.url} in their "env".`,
+  );
+}
+
+function unfitProvider({ services, ownServices }: Spec): Parsed<never> | undefined {
+  const hasOwnService = ownServices.length > 1 || services.some(({ upstream }) => upstream !== undefined);
+  for (const service of services) {
+    const place = `/services/${service.name}`;
+    if (['host', 'command', 'run'].some((name) => name in service) || service.mcp === true)
+      return refused(place, 'Hooks reach a provider only by its URL, over HTTP.', 'Lead them there by "env".');
+    if (hasOwnService && services.length + ownServices.length > 2)
+      return refused(
+        place,
+        'Hooks call either mocks, or one service of yours.',
+        'Keep one of them, or use `finality test effects`.',
+      );
+    const [effect] = service.effects;
+    if (hasOwnService && effect !== undefined)
+      return refused(
+        `/effects/${effect.name}`,
+        'For hooks, no route of an "upstream" is described.',
+        'Remove it, and let a "ledger" show the money.',
+      );
+  }
+  return undefined;
+}
+
+function vendorsServiceIn({ services, ownServices, env, cwd }: Spec): Pick<HooksFile, 'upstream' | 'service'> {
+  const [, own] = ownServices;
+  const service = own && { ...own, run: own.run ?? '', env: { ...env, ...own.env }, cwd: own.cwd ?? cwd };
+  return { upstream: services[0]?.upstream, service };
 }
 
 function unfitLedger({ ledger, installed }: Spec): Parsed<never> | undefined {
   for (const name of ledger === undefined ? [] : (['open', 'balance'] as const)) {
     const { run, sql } = ledger?.[name] ?? {};
     if (!run === !sql) return refused(`/ledger/${name}`, 'It needs either "run" or "sql".', 'Give one of them.');
-    if (sql !== undefined && installed.length === 0)
+    if (sql !== undefined && !installed.some(isDatabase))
       return refused(`/ledger/${name}`, '"sql" needs a database.', 'Add a service with "kind": "postgres" or "mysql".');
   }
   const placeholders = placeholdersIn(JSON.stringify(ledger?.act ?? '{account} {amount}'));
@@ -109,16 +194,16 @@ function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
   const spec = asOneProgram(read.value);
   const idle = IDLE.find((name) => name in spec);
   if (idle !== undefined) return refused(`/${idle}`, `Hooks have no use for "${idle}".`, 'Remove it.');
-  const unfit = unfitService(spec, isBare) ?? unfitLedger(spec);
+  const [unfitOfStores] = spec.installed.flatMap((store) => unfitStore(store, spec, isBare) ?? []);
+  const unfit = unfitOfStores ?? unfitOwnService(spec) ?? unfitProvider(spec) ?? unfitLedger(spec);
   if (unfit !== undefined) return unfit;
-  for (const service of spec.services) {
-    const other = (['host', 'command', 'upstream'] as const).find((name) => name in service);
-    if (other !== undefined || service.mcp === true)
-      return refused(`/services/${service.name}`, 'Hooks reach only a mock over HTTP.', 'Lead them there by "env".');
-  }
   if (spec.actions.length > 0) return refused('/actions', 'Hooks have no use for "actions".', 'See docs/hooks.md.');
   for (const [name, { run, sql, ...more }] of Object.entries(spec.written?.always ?? {}))
-    if (Object.keys(more).length > 0 || /\{(order|key)\}/.test(run ?? sql ?? '') || !run === !sql)
+    if (
+      Object.keys(more).some((field) => field !== 'at' || sql === undefined) ||
+      /\{(order|key)\}/.test(run ?? sql ?? '') ||
+      !run === !sql
+    )
       return refused(
         `/always/${name}`,
         'For hooks an invariant is one command or query for all orders.',
@@ -129,7 +214,7 @@ function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
   const [second] = [...moreOwn, ...moreProvided];
   if (second !== undefined)
     return refused(`/effects/${second.name}`, 'Hooks carry out one effect.', 'Keep one, and one at its provider.');
-  const file = { spec, own, provided };
+  const file = { spec, own, provided, ...vendorsServiceIn(read.value) };
   if (isBare) return withPreset(file);
   if (spec.server === undefined || own === undefined) return parsed(file);
   const lacks = lackIn(own);

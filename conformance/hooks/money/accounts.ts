@@ -65,7 +65,8 @@ export class Accounts {
   private readonly charges = new Map<Order, Charge>();
   private readonly unprepared: (() => Promise<void>)[] = [];
   private preparing: Promise<void> = Promise.resolve();
-  private isOpeningChecked = false;
+  /** Until then, a failure is a mistake in the ledger's own functions. */
+  isOpeningChecked = false;
 
   constructor(ledger: BoundLedger) {
     this.ledger = ledger;
@@ -138,7 +139,7 @@ export class Accounts {
       if (difference === undefined) return;
       if (isLastTry)
         throw new NotJudged(
-          `before any call, a new account ${difference}. Let \`ledger.open\` give it \`funds\`, and return nothing or its id; let \`ledger.balance\` count in the unit of the acts`,
+          `before any call, a new account ${difference}. Let \`ledger.open\` give it \`funds\`, and return nothing or its id; let \`ledger.balance\` count in the unit of \`funds\` and \`amount\`, which are minor units such as cents, whichever unit your acts have`,
         );
     }
   }

@@ -6,11 +6,11 @@ import { preciseTime, sleep, waitUntil } from '../../../io/clock.ts';
 import { hookFor } from '../../../kit/sink/hooks.ts';
 import type { Audit } from '../fixture/own-books.ts';
 import type { HooksDriver } from '../trial/driver.ts';
-import { type Answered, type HistoryEvent, nameOf, type Order } from '../trial/history.ts';
+import { type Answered, type Called, type HistoryEvent, isProbe, nameOf, type Order } from '../trial/history.ts';
 import type { Breach } from '../trial/judge.ts';
 import { SETTLING_MS } from '../trial/retries.ts';
 import type { TestAccount } from './accounts.ts';
-import { type Balance, differenceOf, dueOf, type Position, positionAfter } from './due.ts';
+import { type Balance, differenceOf, dueOf, movedBy, type Position, positionAfter } from './due.ts';
 
 export const BROKEN_BEFORE = '`always` in the cases before whose first call it failed already';
 
@@ -40,6 +40,8 @@ export class MoneyComparison {
   private readonly uncompared = new Set<TestAccount>();
   private lastMove: Move | undefined;
   private isInvariantDue = false;
+  private isInControlRun = false;
+  private lastBalance: Balance | undefined;
   private lagMs: number | undefined;
 
   /** `fail` throws. */
@@ -49,9 +51,11 @@ export class MoneyComparison {
     driver.onResponse = (called) => this.note(called);
   }
 
-  /** Hooks that call a provider get acts that an invariant need not expect, so it is asked only where a case says so. */
+  /** Hooks that call the harness's provider get acts that an invariant need not expect, so it is asked only where a case says so. */
   private get invariant(): Audit | undefined {
-    return this.wasBrokenBefore || this.driver.callsProvider ? undefined : this.driver.fixture.invariant;
+    return this.wasBrokenBefore || this.isInControlRun || this.driver.hasProviderRecords
+      ? undefined
+      : this.driver.fixture.invariant;
   }
 
   /** Called before the first call. */
@@ -80,7 +84,7 @@ export class MoneyComparison {
     /** Until then a balance may be right only because it is old. */
     if (this.lagMs !== undefined) await sleep(Math.min(SETTLING_MS, 1.5 * this.lagMs));
     for (const account of this.lastMoves.keys()) await this.compare(account, blame, when);
-    const hasSkippedAudits = this.lagMs !== undefined && !this.wasBrokenBefore;
+    const hasSkippedAudits = this.lagMs !== undefined && !this.wasBrokenBefore && !this.isInControlRun;
     if (hasSkippedAudits || this.isInvariantDue)
       await this.ask(hasSkippedAudits ? this.driver.fixture.audit : this.invariant);
   }
@@ -100,13 +104,28 @@ export class MoneyComparison {
     this.uncompared.delete(account);
   }
 
+  /** A request of this call has arrived only now, so its account is compared again. */
+  noteLateRequest({ hook, order }: Called): void {
+    const { accounts } = this.driver;
+    const account = accounts?.of(order)?.account;
+    if (account === undefined) return;
+    this.uncompared.add(account);
+    accounts?.suspect(hook, order);
+  }
+
+  /** For a control run. The accounts so far, and the invariants, may be wrong for good. */
+  startOver(): void {
+    this.isInControlRun = true;
+    this.lastMoves.clear();
+    this.uncompared.clear();
+  }
+
   private note(called: Answered): void {
-    const { order, hook, phaseBefore } = called;
+    const { order, hook } = called;
     const { account, amount = 0 } = this.driver.accounts?.of(order) ?? {};
     const before = this.positions.get(order) ?? { amount, state: 'none', isRefund: order.parent !== undefined };
     this.positions.set(order, positionAfter(before, called));
-    const isProbe = hook === 'post' && phaseBefore === 'released';
-    if (hook === 'lookUp' || isProbe) return;
+    if (hook === 'lookUp' || isProbe(called)) return;
     this.lastMove = { called, story: [...this.driver.history.events] };
     this.isInvariantDue = true;
     if (account === undefined) return;
@@ -122,7 +141,8 @@ export class MoneyComparison {
     const { accounts } = this.driver;
     if (accounts === undefined || accounts.hasForeignAct) return undefined;
     const due = this.dueIn(account);
-    return differenceOf(await accounts.balanceOf(account), due);
+    this.lastBalance = await accounts.balanceOf(account);
+    return differenceOf(this.lastBalance, due);
   }
 
   private dueIn({ funds, orders }: TestAccount): Balance {
@@ -152,14 +172,21 @@ export class MoneyComparison {
     const usual: Omit<Breach, 'saw'> = this.isOvertaken(order)
       ? { hook: 'release', code: 'hooks/overtaken' }
       : { hook: hookFor(hook, order.call), code: 'hooks/wrong-balance' };
-    this.report({ ...(blame ?? usual), saw: `${moment}, the account ${difference}.` }, move, order);
+    const due = this.dueIn(account);
+    /** A balance that lags, or that has changed by itself, does not tell which call has moved the money. */
+    const isOfLastCalls = due.free < 0 || (!wasRightAfterMove && this.lagMs === undefined);
+    const amount = account.orders.get(order) ?? 0;
+    const moved = isOfLastCalls ? movedBy(usual.hook, amount, this.lastBalance ?? due, due) : undefined;
+    this.report({ ...(blame ?? usual), moved, saw: `${moment}, the account ${difference}.` }, move, order);
   }
 
   /** Whether a reserve has succeeded although the release of its key had begun before the key was reserved. */
   private isOvertaken(order: Order): boolean {
     const calls = this.driver.history.calls.filter((each) => each.order === order);
     const isReleasedFirst = calls.some(({ hook, phaseBefore }) => hook === 'release' && phaseBefore === 'new');
-    return isReleasedFirst && calls.some(({ hook, outcome }) => hook === 'reserve' && outcome === 'done');
+    const hasSucceeded = ({ outcome, sent }: Called): boolean =>
+      outcome === 'done' || sent.some(({ hasArrivedLate }) => hasArrivedLate);
+    return isReleasedFirst && calls.some((called) => called.hook === 'reserve' && hasSucceeded(called));
   }
 
   private async ask(audit: Audit | undefined): Promise<void> {
@@ -170,7 +197,11 @@ export class MoneyComparison {
     if (wrong === undefined) return;
     const { hook, order } = move.called;
     const saw = `After ${callText(move.called)}, ${wrong}`;
-    this.report({ hook: hookFor(hook, order.call), code: 'hooks/wrong-balance', saw }, move, order);
+    this.report(
+      { hook: hookFor(hook, order.call), code: 'hooks/wrong-balance', saw, isOfInvariant: true },
+      move,
+      order,
+    );
   }
 
   /** The case may have gone on to other orders since the move, whose steps say nothing. */

@@ -1,6 +1,8 @@
 /** What an account must show after the responses that its orders have got, and how a vendor's balance is read. All of it is pure. */
+import type { Hooks } from '../../../kit/sink/hooks.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
+import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Answered } from '../trial/history.ts';
 
 const PARTS = ['free', 'held', 'paid'] as const;
@@ -58,6 +60,28 @@ export function differenceOf(found: Balance, due: Balance): string | undefined {
     return `has ${textOf(found)}. Expected a refusal, since its orders exceed its funds by ${-due.free}`;
   if (compared.every((part) => found[part] === due[part])) return undefined;
   return `has ${textOf(found)}. Expected ${textOf(due)}`;
+}
+
+/** In which direction each hook moves each part. A post takes from `free` only if it has no reservation, or pays twice. */
+const DIRECTIONS: Readonly<Record<keyof Hooks, Required<Balance>>> = {
+  reserve: { free: -1, held: 1, paid: 0 },
+  post: { free: -1, held: -1, paid: 1 },
+  release: { free: 1, held: -1, paid: 0 },
+  reverse: { free: 1, held: 0, paid: 0 },
+  lookUp: { free: 0, held: 0, paid: 0 },
+};
+
+/** What this hook must have moved, for an order of this amount, to leave such a balance. Undefined if the parts disagree. */
+export function movedBy(hook: keyof Hooks, amount: number, found: Balance, due: Balance): Circumstances['moved'] {
+  if (due.free < 0) return 'more than the funds';
+  const differences = PARTS.map((part) => ({ part, by: Number(found[part]) - Number(due[part]) })).filter(
+    ({ by }) => by,
+  );
+  /** An amount in the wrong unit is a multiple too, but no run has so many repeats. */
+  if (differences.some(({ by }) => by % amount !== 0 || Math.abs(by) > 8 * amount)) return 'another amount';
+  const excesses = differences.map(({ part, by }) => by * DIRECTIONS[hook][part]);
+  if (excesses.every((excess) => excess > 0)) return 'too much';
+  return excesses.every((excess) => excess < 0) ? 'too little' : undefined;
 }
 
 /** It throws a sentence if the value is no balance. */

@@ -1,5 +1,5 @@
 /** Each point at which a call is stopped uses up an order, so a call with many changes is stopped only before some of them. */
-import type { Change } from './watch.ts';
+import type { Step } from './pause-points.ts';
 
 /** At most `most` of the points, at even distances. */
 function spread(points: readonly number[], most: number): readonly number[] {
@@ -12,7 +12,7 @@ function spread(points: readonly number[], most: number): readonly number[] {
  * The numbers of at most `most` changes, counted from 1. A write that continues another is chosen last, since a database makes
  * many of those within one transaction.
  */
-export function chosenPoints(changes: readonly Change[], most: number): readonly number[] {
+export function chosenPoints(changes: readonly Pick<Step, 'continuesWrite'>[], most: number): readonly number[] {
   const points = changes.map((_, index) => index + 1);
   const continues = (point: number): boolean => changes[point - 1]?.continuesWrite === true;
   const beginnings = points.filter((point) => !continues(point));

@@ -22,6 +22,8 @@ export interface Books {
   readonly compared: readonly string[];
   /** `declines`: it refuses what would be a new hold or payment. */
   carryOut(request: Request, declines: boolean): Promise<RawReply>;
+  /** What a report may show of the request's URL, if not all of it. Only the vendor's own service has this. */
+  shownUrl?(request: Request): string;
   /** Keys are forgotten, short holds expire, and the search catches up, as far as the provider has these. */
   passDay(): void;
 }

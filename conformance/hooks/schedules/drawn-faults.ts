@@ -2,11 +2,13 @@
  * The faults that only a schedule from fast-check has: a stop at a statement, and a wait before a post. The named cases try each of
  * them, so the harness's own search is not offered any.
  */
+
 import type { Injector } from '../../../harness/search/injector.ts';
 import type { Heard } from '../../../kit/hooks/wire.ts';
 import type { HookName } from '../../../kit/sink/hooks.ts';
 import { almostExpire, clockOrWhyNot } from '../cases/time.ts';
-import { callWithStop, faultsAt } from '../database/stops.ts';
+import { endOtherOrders, interrupt } from '../interruptions/interrupt.ts';
+import { applicable, canHappenAt, SCHEDULED_IN_STORES } from '../interruptions/table.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import type { Order } from '../trial/history.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -27,10 +29,13 @@ export class DrawnFaults {
     this.wait = clock && { clock, since: clock.now };
   }
 
-  /** A wait makes further orders, which the assertions of a property without `ledger` or `database` need not expect. */
+  /** A wait makes further orders, which the assertions of a property without `ledger`, `provider` or `database` need not expect. */
   static async begin(trial: HooksTrial, injector: Injector<string>): Promise<DrawnFaults> {
     const { driver } = trial;
-    const mayWait = hasWait(injector) && trial.canReserve && (driver.accounts ?? driver.fixture.database) !== undefined;
+    const mayWait =
+      hasWait(injector) &&
+      trial.canReserve &&
+      (driver.accounts ?? driver.fixture.service ?? driver.fixture.stores[0]) !== undefined;
     const clock = mayWait ? await clockOrWhyNot(trial) : undefined;
     driver.beginStory();
     return new DrawnFaults(trial, injector, typeof clock === 'string' ? undefined : clock);
@@ -44,13 +49,20 @@ export class DrawnFaults {
       this.wait = undefined;
       await almostExpire(trial, wait.clock, order, wait.since);
     }
-    const { database } = trial.driver.fixture;
+    const [source] = trial.driver.fixture.stores;
+    if (source === undefined) return undefined;
+    const rows = applicable(SCHEDULED_IN_STORES, trial, hook).filter((row) => canHappenAt(row, source));
     const form = new RegExp(`^(${order.name} statement (\\d+) of ${hook})#1$`);
-    const step = injector.stepsAt(form).find(({ fault }) => faultsAt(trial, hook).includes(fault));
-    if (database === undefined || step === undefined) return undefined;
+    const step = injector.stepsAt(form).find(({ fault }) => rows.some(({ name }) => name === fault));
+    const row = rows.find(({ name }) => name === step?.fault);
+    if (step === undefined || row === undefined) return undefined;
     const [, call = '', nth] = form.exec(step.at) ?? [];
-    const onStop = (): void => void injector.at(call, [step.fault]);
-    const { called } = await callWithStop(trial, database, [hook, order], { nth: Number(nth), onStop }, step.fault);
+    const onPause = (): void => void injector.at(call, [step.fault]);
+    const attempt = await interrupt(trial, [hook, order], { source, point: { nth: Number(nth), usualMs: 0 } }, row, {
+      onPause,
+    });
+    const { called } = attempt;
+    await endOtherOrders(trial, attempt);
     /** The kit releases a key only when it has given up waiting for its reserve. */
     return hook === 'reserve' && order.phase.startsWith('releas') ? { outcome: 'unknown' } : called;
   }

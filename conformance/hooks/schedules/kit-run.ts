@@ -1,4 +1,5 @@
 /** The generated schedules: the kit itself takes children through the hooks, with faults before the hooks and behind them. */
+
 import * as z from 'zod';
 import { Issuer } from '../../../harness/played/issuer.ts';
 import { NAMED_KEYS } from '../../../harness/played/keys.ts';
@@ -10,8 +11,9 @@ import type { Heard } from '../../../kit/hooks/wire.ts';
 import type { HookCall, HookName } from '../../../kit/sink/hooks.ts';
 import { ReferenceSink } from '../../../kit/sink/reference-sink.ts';
 import { define, type HooksCase } from '../cases/cases.ts';
-import { faultsFor, PROVIDER_FAULTS } from '../cases/fault-cases.ts';
-import { expectStatements, STOP_FAULTS } from '../database/stops.ts';
+import { expectServiceInUse } from '../cases/request-faults.ts';
+import { expectStoresInUse } from '../cases/store-faults.ts';
+import { applicable, SCHEDULED_IN_STORES, SCHEDULED_REQUEST_FAULTS } from '../interruptions/table.ts';
 import type { Order } from '../trial/history.ts';
 import { PAUSES_MS } from '../trial/retries.ts';
 import { ended, expectReleased } from '../trial/steps.ts';
@@ -55,21 +57,19 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
   await trial.driver.prepare();
   const drawn = await DrawnFaults.begin(trial, injector);
   const late: (() => Promise<unknown>)[] = [];
-  const wireFaults = Object.keys(WIRE_FAULTS).filter(
-    (name) => name !== 'restart' || trial.options.target.cannotCrash === null,
-  );
-  const faults = faultsFor(trial, PROVIDER_FAULTS);
+  const wireFaults = Object.keys(WIRE_FAULTS).filter((name) => name !== 'restart' || trial.canKill);
   const carry = async (hook: HookName, call: HookCall): Promise<Heard> => {
     const order = Object.assign(orders.find(({ name }) => name === call.childId) as Order, { call });
     const fault = injector.at(`${order.name} ${hook}`, wireFaults) as keyof typeof WIRE_FAULTS | undefined;
     if (fault === 'restart') await trial.driver.kill();
     if (fault === 'call-late') late.push(() => trial.call(hook, Object.assign(order, { call })));
+    const faults = applicable(SCHEDULED_REQUEST_FAULTS, trial, hook);
     const plan = () => {
       const due = injector.at(
         `${order.name} request of ${hook}`,
         faults.map(({ name }) => name),
       );
-      return faults.find(({ name }) => name === due);
+      return faults.find(({ name }) => name === due)?.fault;
     };
     const heard =
       fault === 'call-late' ? undefined : ((await drawn.before(hook, order)) ?? (await trial.call(hook, order, plan)));
@@ -123,12 +123,12 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
 export const KIT_GENERATOR: ScheduleGenerator<Scenario, HooksCase, Learnt> = {
   scenario: scenarioSchema,
   faults: {
-    ...Object.fromEntries(PROVIDER_FAULTS.map(({ name, text }) => [name, { text }])),
+    ...Object.fromEntries(SCHEDULED_REQUEST_FAULTS.map(({ name, text }) => [name, { text }])),
     ...WIRE_FAULTS,
   },
   givenFaults: {
     ...Object.fromEntries(
-      Object.entries(STOP_FAULTS).map(([name, { text }]) => [name, { text: `the call is stopped, and ${text}` }]),
+      SCHEDULED_IN_STORES.map(({ name, text }) => [name, { text: `the call is stopped, and ${text}` }]),
     ),
     [WAIT.fault]: { text: 'almost all the time of the reservation passed' },
   },
@@ -140,10 +140,10 @@ export const KIT_GENERATOR: ScheduleGenerator<Scenario, HooksCase, Learnt> = {
   smaller: ({ decisions }) => (decisions.length === 1 ? [] : [{ decisions: decisions.slice(0, -1) }]),
   caseOf: (scenario, injector) => ({
     ...define('kit', `The kit takes children to ${scenario.decisions.join(', ')}.`, [], async (trial) => {
-      const statements = trial.driver.fixture.database?.relayed.statements;
-      const run = () => play(trial, scenario, injector);
-      const hasStop = injector.stepsAt(/ statement /).length > 0;
-      await (statements !== undefined && hasStop ? statements.during(run).then(expectStatements) : run());
+      const playing = play(trial, scenario, injector);
+      await (injector.stepsAt(/ statement /).length > 0 ? expectStoresInUse(trial, playing) : playing);
+      const hasPaid = trial.driver.history.orders.some(({ phase }) => phase === 'posted');
+      if (hasPaid && injector.stepsAt(/ request of /).length > 0) expectServiceInUse(trial);
     }),
     skipsTime: hasWait(injector),
   }),

@@ -1,17 +1,18 @@
 /**
  * The clocks of one fixture, which move together: that of the test's functions in this process, and that of `test effects` for the
- * processes of the hooks and for a server that the harness has started. Time moves only while all of them rest, so that no timeout of a
+ * processes of the hooks and for the servers that the harness has started. Time moves only while all of them rest, so that no timeout of a
  * driver ends in the middle of a statement.
  */
+
 import { dirname } from 'node:path';
 import { Followers } from '../../../effects/clock/followers.ts';
 import { SharedClock } from '../../../effects/clock/shared-clock.ts';
-import type { TrialOptions } from '../../../harness/trial.ts';
 import { catchUp, preciseTime, within } from '../../../io/clock.ts';
 import { isPromise } from '../../../io/realms.ts';
 import { areTimersFake } from '../../../io/timers.ts';
-import type { HooksDatabase } from '../database/database.ts';
-import type { Sight } from '../trial/history.ts';
+import type { Traffic } from '../pause-points/idle.ts';
+import type { VendorService } from '../provider/vendor-service.ts';
+import type { Store } from '../stores/store.ts';
 import { SkippingClock } from './skipping-clock.ts';
 
 /**
@@ -33,30 +34,41 @@ const OUTSIDE_FUNCTION =
 const OUTSIDE_PROCESS = 'jobs and servers that the hooks do not start themselves: their clocks were not moved';
 const UNFINISHED =
   'what a job does in the end, since it was still sending statements when the test went on. Begin with empty tables';
-const OF_SERVER = "expiry by the database's own clock, such as now(), which was not moved";
-const ONLY_IF_STARTED = 'it moves only in a server that the test starts, as with `database: { kind, setup }`';
+const OF_SERVICE = "expiry by the service's own clock, which stood still";
+const ONLY_IF_STARTED = 'it moves only in a service that the test starts, as with `provider: { run: COMMAND }`';
+/** A job of a process may send several requests, and rest between them. */
+const MOST_ROUNDS_OF_JOB = 4;
 
-/** Why these hooks get no clock. */
-export function whyTimeStands({ target, power }: TrialOptions, sight: Sight | null): string | undefined {
-  if (sight === 'test provider' || sight === 'mock') return 'the books are at a provider';
-  if (target.isElsewhere === true) return 'the hooks run already';
-  return power === undefined ? undefined : 'the run has --power-loss';
+/** A relay through which a job of the hooks may work. */
+type Channel = Traffic & Pick<Store, 'untilJobEnds'>;
+
+export interface ClockSetting {
+  readonly isOfFunction: boolean;
+  readonly dataDir: string;
+  readonly provider: Channel;
+  readonly stores: readonly Store[];
+  /** Absent without a service of the vendor. */
+  readonly service: Pick<VendorService, 'isStarted'> | undefined;
 }
 
 export class HooksClock {
   private readonly local = areTimersFake() ? undefined : new SkippingClock();
   private readonly followers: Followers | undefined;
-  private readonly database: HooksDatabase | undefined;
-  private readonly isOfFunction: boolean;
+  private readonly setting: ClockSetting;
+  private readonly channels: readonly Channel[];
+  /** The hooks or their service are processes, whose timers are read from outside. */
+  private readonly hasPrograms: boolean;
   private skippedMs = 0;
   private jobsDeadline = 0;
   private isJobUnfinished = false;
 
-  constructor(isOfFunction: boolean, dataDir: string, database: HooksDatabase | undefined) {
-    this.isOfFunction = isOfFunction;
-    this.database = database;
+  constructor(setting: ClockSetting) {
+    const { isOfFunction, dataDir, provider, stores, service } = setting;
+    this.setting = setting;
+    this.channels = [...stores, provider];
+    this.hasPrograms = !isOfFunction || service?.isStarted === true;
     this.followers =
-      database?.relayed.followers ?? (isOfFunction ? undefined : new Followers(new SharedClock(dirname(dataDir))));
+      this.followersOfStores ?? (this.hasPrograms ? new Followers(new SharedClock(dirname(dataDir))) : undefined);
   }
 
   /** In ms, with what was skipped. */
@@ -64,7 +76,7 @@ export class HooksClock {
     return preciseTime() + this.skippedMs;
   }
 
-  /** For the processes of the hooks. */
+  /** For the processes of the hooks and of their service. */
   get variables(): Readonly<Record<string, string>> {
     const clock = this.followers?.clock;
     return clock === undefined || clock.whyNot !== undefined ? {} : clock.environment;
@@ -72,22 +84,23 @@ export class HooksClock {
 
   /** Why no clock at all can be moved. */
   get whyNot(): string | undefined {
-    return this.whyNotOfServer === undefined ? undefined : this.whyNotOfHooks;
+    const hasStartedServer = this.followersOfStores !== undefined || this.setting.service?.isStarted === true;
+    return hasStartedServer && this.followers?.clock.whyNot === undefined ? undefined : this.whyNotOfHooks;
   }
 
-  /** Of the hooks and their database, only one has a clock that moves. */
+  /** Of the hooks, their service and their stores, only some have a clock that moves. */
   get isSkewed(): boolean {
-    return this.database !== undefined && (this.whyNotOfHooks ?? this.whyNotOfServer) !== undefined;
+    return this.whyNotOfHooks !== undefined || this.unmovedOfServers.length > 0;
   }
 
   /** Lines for `Not tested`. */
   get unmoved(): readonly string[] {
-    const { whyNotOfHooks, whyNotOfServer } = this;
-    const outside = this.isOfFunction ? OUTSIDE_FUNCTION : OUTSIDE_PROCESS;
+    const { whyNotOfHooks } = this;
+    const outside = this.setting.isOfFunction ? OUTSIDE_FUNCTION : OUTSIDE_PROCESS;
     return [
       ...(this.isJobUnfinished ? [UNFINISHED] : []),
+      ...this.unmovedOfServers,
       whyNotOfHooks === undefined ? outside : `the clock and the timers of the hooks, since ${whyNotOfHooks}`,
-      ...(this.database !== undefined && whyNotOfServer !== undefined ? [`${OF_SERVER}: ${whyNotOfServer}`] : []),
     ];
   }
 
@@ -118,7 +131,9 @@ export class HooksClock {
   }
 
   async untilJobsEnd(): Promise<void> {
-    this.isJobUnfinished = (await this.database?.untilJobEnds(this.jobsDeadline)) === false;
+    this.isJobUnfinished = false;
+    for (const channel of this.channels.filter(({ traffic }) => traffic > 0))
+      if (!(await channel.untilJobEnds(this.jobsDeadline))) this.isJobUnfinished = true;
   }
 
   /** The timers of a process die with it. Those of a function would fire on books that its `close` has closed. */
@@ -128,23 +143,34 @@ export class HooksClock {
 
   close(): void {
     this.local?.close();
-    if (this.followers === this.database?.relayed.followers) this.followers?.clock.reset();
+    if (this.followers === this.followersOfStores) this.followers?.clock.reset();
     else this.followers?.close();
   }
 
   private get whyNotOfHooks(): string | undefined {
-    if (!this.isOfFunction) return this.followers?.whyNot;
+    if (!this.setting.isOfFunction) return this.followers?.whyNot;
     return this.local === undefined ? "the test runner's fake timers are on" : undefined;
   }
 
-  private get whyNotOfServer(): string | undefined {
-    const followers = this.database?.relayed.followers;
-    return followers === undefined ? ONLY_IF_STARTED : followers.clock.whyNot;
+  private get followersOfStores(): Followers | undefined {
+    return this.setting.stores.find(({ followers }) => followers !== undefined)?.followers;
+  }
+
+  private get unmovedOfServers(): readonly string[] {
+    const { stores, service } = this.setting;
+    const whyNotOfService = service && (service.isStarted ? this.followers?.whyNot : ONLY_IF_STARTED);
+    const ofStores = stores.flatMap(({ followers, ifClockStands }) => {
+      if (followers === undefined) return ifClockStands;
+      const { whyNot } = followers.clock;
+      return whyNot === undefined ? [] : `expiry by the store's own clock, which was not moved: ${whyNot}`;
+    });
+    return [...(whyNotOfService === undefined ? [] : [`${OF_SERVICE}: ${whyNotOfService}`]), ...ofStores];
   }
 
   private get nextTimerMs(): number {
-    if (this.isOfFunction) return this.local?.nextTimerMs ?? Infinity;
-    return Math.min(...(this.followers?.timers ?? []).map(({ dueInMs }) => dueInMs));
+    const ofPrograms = this.hasPrograms ? (this.followers?.timers ?? []).map(({ dueInMs }) => dueInMs) : [];
+    const ofFunction = this.setting.isOfFunction ? this.local?.nextTimerMs : undefined;
+    return Math.min(ofFunction ?? Infinity, ...ofPrograms);
   }
 
   /** Lets the time pass, waits for the work that it has started, and returns the cost of that. */
@@ -153,14 +179,15 @@ export class HooksClock {
     this.skippedMs += wholeMs;
     this.local?.advance(wholeMs);
     this.followers?.clock.advance(wholeMs);
-    if (!this.isOfFunction) {
-      if (!(await this.usesDatabase(() => this.rest()))) return COST.ofProcess;
-      await this.rest();
-      return COST.working;
-    }
-    let cost = 0;
-    for (const job of this.local?.fireDue() ?? []) cost += await this.awaitJob(job);
+    let cost = this.hasPrograms ? await this.awaitPrograms() : 0;
+    if (this.setting.isOfFunction) for (const job of this.local?.fireDue() ?? []) cost += await this.awaitJob(job);
     return Math.max(cost, COST.idle);
+  }
+
+  private async awaitPrograms(): Promise<number> {
+    let rounds = 0;
+    while (rounds < MOST_ROUNDS_OF_JOB && (await this.usesRelays(() => this.rest()))) rounds++;
+    return rounds === 0 ? COST.ofProcess : COST.working;
   }
 
   /** `job` is what the callback of a timer has returned. Its rejection stays unhandled. */
@@ -172,17 +199,17 @@ export class HooksClock {
         resolve();
       });
     });
-    if (!(await this.usesDatabase(catchUp)) && hasEnded) return COST.idle;
-    await this.usesDatabase(() => within(ended, JOB_MS));
+    if (!(await this.usesRelays(catchUp)) && hasEnded) return COST.idle;
+    await this.usesRelays(() => within(ended, JOB_MS));
     return COST.working;
   }
 
-  /** Whether the hooks talk to their database during the wait. If so, it also waits for the end of that. */
-  private async usesDatabase(wait: () => Promise<unknown>): Promise<boolean> {
-    const statements = this.database?.relayed.statements;
-    const before = statements?.traffic;
+  /** Whether the hooks talk to their service or a store during the wait. If so, it also waits for the end of that. */
+  private async usesRelays(wait: () => Promise<unknown>): Promise<boolean> {
+    const before = this.channels.map(({ traffic }) => traffic);
     await wait();
-    if (statements === undefined || (statements.traffic === before && !statements.isPreparing)) return false;
+    if (this.channels.every(({ traffic, isAwaitingReply }, index) => traffic === before[index] && !isAwaitingReply))
+      return false;
     await this.untilJobsEnd();
     return true;
   }

@@ -1,10 +1,12 @@
 /** Calls a vendor's hooks, kills them and reads their books. It records all of that in a history, and judges nothing. */
+
 import { createHash } from 'node:crypto';
 import type { TrialOptions } from '../../../harness/trial.ts';
-import { preciseTime, sleep } from '../../../io/clock.ts';
+import { preciseTime } from '../../../io/clock.ts';
 import { Unanswered } from '../../../io/could-not-run.ts';
 import { formOf, hear, type Transport } from '../../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
+import { keyOf } from '../../../kit/sink/provider-key.ts';
 import { Fixture, type Hooked, inOtherFixture } from '../fixture/fixture.ts';
 import { Accounts, type Charge, CURRENCY, newAccount } from '../money/accounts.ts';
 import type { ProviderServer } from '../provider/provider-server.ts';
@@ -16,9 +18,9 @@ import {
   isClear,
   type Order,
   type Plan,
-  type Sight,
+  type Records,
 } from './history.ts';
-import { isMute, MAX_TRYING_MS, PAUSES_MS, TIMEOUT_MS } from './retries.ts';
+import { isMute, TIMEOUT_MS } from './retries.ts';
 
 const MUTE = 'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';
 
@@ -31,28 +33,42 @@ function callFor(hook: HookName, call: HookCall, canReserve: boolean): HookCall 
   return { ...call, idempotencyKey: hook === 'release' ? `release ${key}` : handleId };
 }
 
+/** No situation has more orders at once. */
+const RECENT_ORDERS = 8;
+/** A shorter text, such as a currency, may be anywhere by chance. */
+const SHORTEST_NAME = 8;
+
+const namesOf = ({ call }: Order): readonly string[] =>
+  [keyOf(call), ...Object.values(call.act)]
+    .filter((each) => typeof each === 'string')
+    .filter(({ length }) => length >= SHORTEST_NAME);
+
 export class HooksDriver {
-  readonly history: History = { orders: [], calls: [], events: [] };
+  readonly history: History = { orders: [], calls: [], events: [], kills: 0 };
   readonly fixture: Fixture;
   readonly provider: ProviderServer;
   /** Null until the first start of a run. */
-  sight: Sight | null;
+  records: Records | null;
   canReverse = false;
   /** With a ledger, from the start on. */
   accounts: Accounts | undefined;
   openCalls = 0;
   onResponse: (called: Answered) => void = () => {};
+  private readonly unanswered = new Set<Called>();
   private readonly hooked: Hooked;
   private readonly options: TrialOptions;
   /** Nothing may start the hooks again before their folder is rolled back. */
   private killing: Promise<void> | undefined;
 
   /** `options.name` begins the ids of its orders. */
-  constructor(hooked: Hooked, options: TrialOptions, sight: Sight | null, skipsTime: boolean) {
+  constructor(hooked: Hooked, options: TrialOptions, records: Records | null, skipsTime: boolean) {
     this.hooked = hooked;
     this.options = options;
-    this.sight = sight;
-    this.fixture = (skipsTime ? undefined : options.spare?.take(Fixture)) ?? new Fixture(hooked, options, skipsTime);
+    this.records = records;
+    this.fixture =
+      (skipsTime ? undefined : options.spare?.take(Fixture)) ??
+      new Fixture(hooked, options, { skipsTime, watchesSockets: records === null });
+    this.fixture.namesOfOrders = () => this.history.orders.slice(-RECENT_ORDERS).flatMap(namesOf);
     this.fixture.onDriverError = () => void this.kill();
     this.provider = this.fixture.provider;
     this.provider.serve(this.history, () => this.kill());
@@ -72,29 +88,28 @@ export class HooksDriver {
     await this.accounts?.prepare();
   }
 
-  /** Hooks without a file may call the test provider or keep their own books. One order shows which. */
-  async findSight(afterCall: (order: Order) => Promise<void>): Promise<Sight> {
-    const { file } = this.hooked.source;
-    if (file !== undefined) return file.provided ? 'mock' : file.own ? 'list' : 'answers';
-    const [order, deadline] = [this.order(), preciseTime() + MAX_TRYING_MS];
-    for (const hook of this.fixture.canReserve ? (['reserve', 'post'] as const) : (['post'] as const))
-      for (const pause of PAUSES_MS) {
-        const { outcome } = await this.ask(hook, order);
-        if (this.history.calls.some(({ sent }) => sent.length > 0)) return 'test provider';
-        await afterCall(order);
-        if (isClear(outcome) || preciseTime() > deadline) break;
-        await sleep(pause);
-      }
-    return 'answers';
+  /** The harness's own provider keeps the books, so it can show and decline each reservation and effect. */
+  get hasProviderRecords(): boolean {
+    return this.records === 'test provider' || this.records === 'mock';
   }
 
-  get callsProvider(): boolean {
-    return this.sight === 'test provider' || this.sight === 'mock';
+  /** The requests of the hooks are expected to pass the harness. */
+  get sendsRequests(): boolean {
+    return this.hasProviderRecords || this.hooked.vendorService !== undefined;
+  }
+
+  get hasSentRequests(): boolean {
+    return this.history.calls.some(({ sent }) => sent.length > 0);
+  }
+
+  /** PostgreSQL and MySQL free the locks of a lost connection at once. Another store may keep them until their lease is over. */
+  noteLostConnection(): void {
+    if (this.fixture.stores.some(({ kind }) => kind === 'store write')) this.history.connectionLostAt = preciseTime();
   }
 
   /** Whether a kill would break a call off. */
   get isInCall(): boolean {
-    return this.killing === undefined && this.history.calls.some(({ endedAt }) => endedAt === undefined);
+    return this.killing === undefined && this.unanswered.size > 0;
   }
 
   /** A failure shows only what follows. */
@@ -163,10 +178,22 @@ export class HooksDriver {
       return fixture.connection.send(hook, call, timeout);
     };
     const ended = hear(send, hook, call, TIMEOUT_MS);
-    const called: Called = { hook, order, phaseBefore, plan, sent: [], ended };
+    const overlaps = [...this.unanswered];
+    const called: Called = {
+      hook,
+      order,
+      phaseBefore,
+      wasDeclined: order.isDeclined === true,
+      plan,
+      overlaps,
+      sent: [],
+      ended,
+    };
+    for (const other of overlaps) other.overlaps.push(called);
+    this.unanswered.add(called);
     history.calls.push(called);
     history.events.push({ type: 'call', called });
-    const heard = await ended;
+    const heard = await ended.finally(() => this.unanswered.delete(called));
     called.endedAt = preciseTime();
     if (hook !== 'lookUp' && isClear(heard.outcome))
       power?.committed(fixture.dataDir, `${name} answered ${heard.outcome}`);
@@ -174,6 +201,7 @@ export class HooksDriver {
     transcript?.note('<', { hook: name, ...heard });
     const answered = Object.assign(called, heard);
     history.events.push({ type: 'response', called: answered });
+    if (fixture.problem !== undefined) throw fixture.problem;
     this.onResponse(answered);
     const { file, where } = this.hooked.source;
     if ((file?.spec.run ?? where).startsWith('stdio:') && isMute(history)) throw new Unanswered(MUTE);
@@ -182,7 +210,7 @@ export class HooksDriver {
 
   /** What hooks that start in another folder say of this effect. It ends those of this trial, which may have a fixed port. */
   async lookUpElsewhere({ call }: Order): Promise<Outcome> {
-    if (this.fixture.sharesDatabase) return 'done';
+    if (this.fixture.sharesStore || this.fixture.service !== undefined) return 'done';
     await this.fixture.connection.kill();
     const lookUp = callFor('lookUp', call, this.fixture.canReserve);
     const ask = ({ connection }: Fixture) => hear(connection.send, 'lookUp', lookUp, TIMEOUT_MS);
@@ -191,21 +219,21 @@ export class HooksDriver {
 
   /** By the provider, else by the program's list, else by what the hooks have said so far. */
   async count(order: Order): Promise<Count> {
-    const { provider, callsProvider } = this;
-    const seesHolds = callsProvider && provider.books.hasHolds;
+    const { provider, hasProviderRecords } = this;
+    const seesHolds = hasProviderRecords && provider.books.hasHolds;
     const listed = seesHolds || order.parent ? undefined : await this.fixture.list?.(order.call);
     const said = order.phase === 'posting' ? undefined : Number(order.phase === 'posted');
     return {
       held: seesHolds ? provider.entriesOf(order, 'held').length : listed?.held,
       gone: seesHolds ? provider.endedHoldsOf(order).length : listed?.gone,
-      posted: callsProvider ? provider.entriesOf(order, 'stands').length : (listed?.posted ?? said),
-      isInferred: !callsProvider && listed === undefined,
+      posted: hasProviderRecords ? provider.entriesOf(order, 'stands').length : (listed?.posted ?? said),
+      isInferred: !hasProviderRecords && listed === undefined,
     };
   }
 
   /** The fields of what stands or is held for an order. */
-  async records(order: Order): Promise<readonly unknown[]> {
-    if (!this.callsProvider) return (await this.fixture.list?.(order.call))?.items ?? [];
+  async fieldsOf(order: Order): Promise<readonly unknown[]> {
+    if (!this.hasProviderRecords) return (await this.fixture.list?.(order.call))?.items ?? [];
     return (['stands', 'held'] as const).flatMap((state) =>
       this.provider.entriesOf(order, state).map(({ fields }) => fields),
     );
@@ -229,6 +257,9 @@ export class HooksDriver {
     const { power } = this.options;
     this.note('crash', `${power ? 'the power is cut: ' : ''}the hooks are killed, and started again`);
     for (const order of this.history.orders) if (order.phase === 'held') order.outlived = 'a kill';
+    for (const called of this.unanswered) called.wasKilled = true;
+    if (this.unanswered.size > 0) this.noteLostConnection();
+    this.history.kills++;
     provider.isBeingKilled();
     await fixture.connection.kill();
     await power?.afterKill(fixture.dataDir);

@@ -2,7 +2,7 @@
 
 import type { CallFault } from '../../../harness/search/faults.ts';
 import type { Heard } from '../../../kit/hooks/wire.ts';
-import { type HookCall, type HookName, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
+import { type HookCall, type HookName, type Hooks, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';
 import type { Entry } from '../provider/books.ts';
 
@@ -16,7 +16,7 @@ export interface Order {
   isDeclined?: true;
   /** Another order competes for its funds, so the hook that takes them may refuse it. */
   mayLackFundsAt?: HookName;
-  /** Before which statement a call for it or for its rival was stopped, and what happened there, as a sentence. */
+  /** Where a call for it or for its rival was stopped, and what happened there, as a sentence. */
   stop?: string;
   /** What came between its reserve and its post. */
   outlived?: 'a kill' | 'a wait';
@@ -26,15 +26,32 @@ export interface Order {
   parent?: Order;
 }
 
-/** `silence`: no reply comes for seconds. */
-export type Fault = CallFault<'silence'>;
+export type Call = readonly [hook: HookName, order: Order];
+
+/** To the kit, a reverse is a post with a parent. */
+export const kitHookOf = (hook: keyof Hooks): HookName => (hook === 'reverse' ? 'post' : hook);
+
+/** With `silence`, no reply comes for seconds. The other two replies are errors of a database. */
+export type Fault = CallFault<'silence' | 'conflict' | 'lock timeout'>;
+
+type FaultKind = 'kill' | 'lost request' | 'lost reply' | 'error';
+export type InterruptionKind = 'concurrent call' | FaultKind;
+
+/** An error in the place of the reply to a request that took effect is a lost reply too. */
+export function kindOfFault({ kills, effect, reply }: Fault): FaultKind {
+  if (kills) return 'kill';
+  if (effect === 'now') return 'lost reply';
+  return effect === 'late' || reply === 'none' ? 'lost request' : 'error';
+}
 
 /** The fault that a call's request with this index meets. */
 export type Plan = (index: number, isWrite: boolean) => Fault | undefined;
 
 export interface Sent {
   readonly path: string;
-  readonly fault: Fault | undefined;
+  fault: Fault | undefined;
+  /** The request was late, and has arrived by now. */
+  hasArrivedLate?: true;
   readonly isWrite: boolean;
   readonly changes: { readonly entry: Entry; readonly to: Entry['state']; readonly isOwn: boolean }[];
   /** A call for another order has sent the same path and key. */
@@ -45,15 +62,20 @@ export interface Called extends Partial<Heard> {
   readonly hook: HookName;
   readonly order: Order;
   readonly phaseBefore: Order['phase'];
-  readonly plan: Plan | undefined;
+  /** The order was declined already when the call began. */
+  readonly wasDeclined: boolean;
+  plan: Plan | undefined;
+  /** The calls that were open at the same time. */
+  readonly overlaps: Called[];
   readonly sent: Sent[];
   readonly ended: Promise<unknown>;
   /** In real ms. */
   endedAt?: number;
   /** The time for its response was over before one came. */
   hasTimedOut?: true;
-  /** One of its statements got an error, or lost its connection. */
-  hadStatementFault?: true;
+  /** The fault that one of its statements, or one of its writes to a store, has met. */
+  storeFault?: Fault | undefined;
+  wasKilled?: true;
 }
 
 export type Answered = Called & Heard;
@@ -79,11 +101,17 @@ export interface History {
   readonly events: HistoryEvent[];
   /** When the provider came back after many failures in a row, in real ms. */
   outageEndedAt?: number;
+  /** When a store that may keep the locks of a lost connection has last lost one, in real ms. */
+  connectionLostAt?: number;
+  kills: number;
 }
 
-/** What shows the holds and effects of hooks. */
-export const SIGHTS = ['test provider', 'mock', 'list', 'answers'] as const;
-export type Sight = (typeof SIGHTS)[number];
+/** What shows the reservations and the effects of each key. With `answers`, only the responses of the hooks do. */
+export const RECORDS = ['test provider', 'mock', 'list', 'answers'] as const;
+export type Records = (typeof RECORDS)[number];
+
+/** The test posts a released key to see whether a reservation is left. The kit never makes that call. */
+export const isProbe = ({ hook, phaseBefore }: Called): boolean => hook === 'post' && phaseBefore === 'released';
 
 export const isClear = (outcome: Outcome): boolean => outcome !== 'unknown' && outcome !== 'not now';
 

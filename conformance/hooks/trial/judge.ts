@@ -9,7 +9,8 @@
 import { type Thrown, thrownText } from '../../../io/thrown.ts';
 import { asText } from '../../../io/values.ts';
 import type { HookName, Hooks } from '../../../kit/sink/hooks.ts';
-import { type Reason, type ReasonCode, reason } from '../../../properties/results/reasons/index.ts';
+import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
+import type { Reason, ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { type Answered, type Called, type Count, type History, nameOf, type Order } from './history.ts';
 
 export type Code = Extract<ReasonCode, `hooks/${string}`>;
@@ -20,6 +21,9 @@ export interface Breach {
   /** With the values that show it. */
   readonly saw: string;
   readonly thrown?: Thrown;
+  readonly moved?: Circumstances['moved'] | undefined;
+  /** An invariant has found it. That stays broken, so no control run can tell anything. */
+  readonly isOfInvariant?: true;
 }
 
 /** A hook, and what it has done wrong if a later call fails. */
@@ -93,10 +97,13 @@ export function judgeAnswer(called: Called, before: Count, after: Count, mayLag:
   const got = `${isRepeat ? 'A repeated ' : ''}${callText(called)} returned "${outcome}"`;
   const books = after.isInferred === true ? '' : `, and ${counted(after)}`;
   const saw = `${got}${books}. Expected ${expectedFor(code, called)}.`;
-  return withDoubt({ hook, code: isShared ? 'hooks/key-shared' : code, saw }, called.order, after);
+  const hasReserved =
+    hook === 'release' && (before.held ?? 0) > 0 && sent.some(({ changes }) => changes.some(({ to }) => to === 'held'));
+  const moved = hasReserved ? 'a new reservation' : undefined;
+  return withDoubt({ hook, code: isShared ? 'hooks/key-shared' : code, saw, moved }, called.order, after);
 }
 
-function expectedFor(code: Code, { hook, hadStatementFault }: Called): string {
+function expectedFor(code: Code, { hook, storeFault }: Called): string {
   switch (code) {
     case 'hooks/twice':
       return 'at most one hold or one effect';
@@ -113,7 +120,7 @@ function expectedFor(code: Code, { hook, hadStatementFault }: Called): string {
     case 'hooks/unclear-as-not-now':
       return '"unknown" or "done", since "not now" says that no hold was made or can still come';
     default:
-      return `"unknown", since ${hadStatementFault ? 'a statement' : 'a request to the provider'} had failed`;
+      return `"unknown", since ${storeFault ? 'a statement' : 'a request to the provider'} had failed`;
   }
 }
 
@@ -151,13 +158,13 @@ export function attributed(breach: Breach, order: Order | undefined, suspect: Su
   return breach.code === 'hooks/throws' && suspect.hook === hook ? { ...breach, hook } : { ...breach, ...suspect };
 }
 
-export function reasonFor({ hook, code, thrown }: Breach, events: readonly number[]): Reason {
-  if (code !== 'hooks/throws') return reason(code, { hook }, events);
-  return reason(
-    code,
-    { hook, exception: thrown ? thrownText(thrown) : '', stack: thrown?.stack.join(', ') ?? '' },
-    events,
-  );
+export function reasonFor(breach: Breach, circumstances: Circumstances, events: readonly number[]): Reason {
+  const { hook, code, thrown, moved } = breach;
+  const exception = code === 'hooks/throws' && {
+    exception: thrown ? thrownText(thrown) : '',
+    stack: thrown?.stack.join(', ') ?? '',
+  };
+  return { code, facts: { hook, ...exception, ...circumstances, ...(moved && { moved }) }, events };
 }
 
 /** What is wrong with a response, given the books before and after its call. */
@@ -177,7 +184,9 @@ function untruthOf(called: Called, before: Count, after: Count, mayLag: boolean)
 /** "not now" from `reserve` says that it has made no hold, and that none is still on its way. */
 function untruthOfNotNow({ hook, sent }: Called, before: Count, after: Count): Code | undefined {
   const hasHeld = (after.held ?? 0) > (before.held ?? 0);
-  const mayStillHold = sent.some(({ fault, isWrite }) => isWrite && fault?.effect === 'late');
+  /** Without records, the request may be a login or a query. The balance shows what it does when it arrives. */
+  const mayStillHold =
+    after.isInferred !== true && sent.some(({ fault, isWrite }) => isWrite && fault?.effect === 'late');
   return hook === 'reserve' && (hasHeld || mayStillHold) ? 'hooks/unclear-as-not-now' : undefined;
 }
 
@@ -185,7 +194,7 @@ function untruthOfNotNow({ hook, sent }: Called, before: Count, after: Count): C
 function untruthOfDefiniteResponse(called: Called, before: Count, after: Count, mayLag: boolean): Code | undefined {
   const { hook, order, outcome, sent } = called;
   const hadFault =
-    called.hadStatementFault ?? sent.some(({ fault }) => fault !== undefined && fault.delay === undefined);
+    called.storeFault !== undefined || sent.some(({ fault }) => fault !== undefined && fault.delay === undefined);
   if (hook === 'release') {
     if ((after.held ?? 0) === 0) return undefined;
     return hadFault ? 'hooks/unclear-as-done' : 'hooks/hold-left';

@@ -4,7 +4,16 @@ import { type Hooks, hookFor } from '../../../kit/sink/hooks.ts';
 import { keyOf } from '../../../kit/sink/provider-key.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
-import { type Answered, type Called, type History, type HistoryEvent, isClear, nameOf, type Order } from './history.ts';
+import {
+  type Answered,
+  type Called,
+  type History,
+  type HistoryEvent,
+  isClear,
+  isProbe,
+  nameOf,
+  type Order,
+} from './history.ts';
 
 const PARTIES: readonly string[] = ['kit', 'reserve', 'post', 'release', 'lookup', 'provider', 'reverse'];
 const MAX_SHOWN = 12;
@@ -22,8 +31,6 @@ function responseText({ order, outcome, thrown, response, why = response }: Answ
   return `answers ${outcome} for ${order.name}${why ? ` (${why})` : ''}`;
 }
 
-const isProbe = ({ hook, phaseBefore }: Called): boolean => hook === 'post' && phaseBefore === 'released';
-
 function lineOf(event: HistoryEvent): Line {
   if (event.type === 'note') return { from: 'kit', to: null, kind: event.kind, text: event.text };
   const hook = nameOf(event.called);
@@ -35,11 +42,12 @@ function lineOf(event: HistoryEvent): Line {
 }
 
 /** Keys differ from run to run, so they are replaced by the names of their orders. */
-function linesOf({ events, orders }: History): readonly Line[] {
-  const names = new Map(orders.map(({ call, name }) => [keyOf(call), name]));
-  const named = (text: string): string => text.replace(/[0-9a-f]{32}/g, (key) => names.get(key) ?? key);
-  return events.map(lineOf).map((line) => ({ ...line, text: named(line.text) }));
+export function withNames({ orders }: History, text: string): string {
+  return text.replace(/[0-9a-f]{32}/g, (key) => orders.find(({ call }) => keyOf(call) === key)?.name ?? key);
 }
+
+const linesOf = (history: History): readonly Line[] =>
+  history.events.map(lineOf).map((line) => ({ ...line, text: withNames(history, line.text) }));
 
 export const scheduleOf = (history: History): readonly ScheduleStep[] =>
   linesOf(history).map(({ from, to, text }) => ({ text: to === null ? text : `${from} ${text}`, from, to }));

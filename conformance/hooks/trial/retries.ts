@@ -26,5 +26,12 @@ export function mayBeRecovering({ calls, outageEndedAt }: History, now: number):
   return [openedAt, outageEndedAt].some((since) => since !== undefined && now <= since + RECOVERY_MS);
 }
 
+/** MongoDB keeps the transaction of a lost connection for a minute, and looks for such transactions every 30 seconds. */
+const LEASE_MS = 100_000;
+
+/** Whether a store may still keep a lock for a client that is gone. */
+export const mayBeLockedOut = ({ connectionLostAt = -Infinity }: History, now: number): boolean =>
+  now <= connectionLostAt + LEASE_MS;
+
 export const isMute = ({ calls }: History): boolean =>
   calls.length >= SILENT_CALLS && calls.every(({ hasTimedOut, sent }) => hasTimedOut === true && sent.length === 0);

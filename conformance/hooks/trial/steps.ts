@@ -1,11 +1,13 @@
 /** The ways that an order takes, which the cases are made of. */
-import { sleep } from '../../../io/clock.ts';
+import { preciseTime, sleep } from '../../../io/clock.ts';
 import { NotJudged } from '../../../io/could-not-run.ts';
 import type { HookCall, HookName, Outcome } from '../../../kit/sink/hooks.ts';
 import { noteAnswer, type Order } from './history.ts';
 import { type Breach, PHASE_AFTER } from './judge.ts';
-import { PAUSES_MS } from './retries.ts';
+import { mayBeLockedOut, PAUSES_MS } from './retries.ts';
 import type { HooksTrial } from './trial.ts';
+
+export const fresh = async (trial: HooksTrial): Promise<Order> => trial.driver.order();
 
 /** A new order that is ready for its post. */
 export async function held(trial: HooksTrial, beside?: Partial<HookCall>): Promise<Order> {
@@ -18,26 +20,46 @@ export async function posted(trial: HooksTrial): Promise<Order> {
   return ended(trial, await held(trial), 'post');
 }
 
+/** It gives back a little less, so that its own act can be told from that of its parent. */
+export function reversalOf(trial: HooksTrial, parent: Order): Order {
+  const { act, compositeId, childId, handleId, reservationId } = parent.call;
+  const order = trial.driver.order({
+    act: trial.driver.hasProviderRecords ? { ...act, amount: Number(act.amount) - 100 } : act,
+    childId,
+    holdMs: 0,
+    parent: compositeId,
+    parentKey: trial.canReserve ? handleId : reservationId,
+    parentReservationId: trial.canReserve ? reservationId : '',
+    parentReference: parent.reference ?? '',
+  });
+  return Object.assign(order, { parent });
+}
+
+/** All requests that were on their way arrive, and must leave the balances as they are. */
+export async function deliverLate(trial: HooksTrial, review?: () => Promise<unknown>): Promise<void> {
+  for (const called of await trial.driver.provider.deliverLate()) trial.money.noteLateRequest(called);
+  await review?.();
+  await trial.money.afterCalls();
+}
+
 /** Takes an order to its end. Then all requests that were on their way arrive, and must change nothing. */
 export async function ended(trial: HooksTrial, order: Order, hook: 'post' | 'release'): Promise<Order> {
   if (order.phase !== (hook === 'post' ? 'posted' : 'released')) await trial.finish(hook, order);
-  await trial.driver.provider.deliverLate();
-  await trial.review(order);
-  await trial.money.afterCalls();
+  await deliverLate(trial, () => trial.review(order));
   return order;
 }
 
 /** Calls until the hook is done or has refused, as the kit would. No answer is judged. */
 export async function answered(trial: HooksTrial, hook: HookName, order: Order): Promise<Outcome> {
   const isDone = (): boolean => order.phase === PHASE_AFTER[hook];
-  for (const pause of [...PAUSES_MS, 0]) {
+  for (let tries = 0; tries <= PAUSES_MS.length || mayBeLockedOut(trial.driver.history, preciseTime()); tries++) {
     if (hook === 'post' && order.phase === 'posting') noteAnswer(await trial.driver.ask('lookUp', order));
     if (isDone()) return 'done';
     const called = await trial.driver.ask(hook, order);
     noteAnswer(called);
     if (isDone()) return 'done';
     if (called.outcome === 'refused') return 'refused';
-    await sleep(pause);
+    await sleep(PAUSES_MS[tries] ?? 100);
   }
   return 'unknown';
 }

@@ -2,26 +2,29 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Target } from '../../../harness/process/targets/target.ts';
-import { type Identity, Trial, type TrialOptions } from '../../../harness/trial.ts';
+import { type Check, type Identity, Trial, type TrialOptions } from '../../../harness/trial.ts';
 import { preciseTime, sleep } from '../../../io/clock.ts';
-import { CannotStart, NotApplicable, Unanswered } from '../../../io/could-not-run.ts';
-import { type HookName, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
+import { CannotStart, CouldNotRun, NotApplicable, Unanswered } from '../../../io/could-not-run.ts';
+import { type HookName, type Hooks, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
+import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
+import { hasInterruption, hasWaited, interruptedBy, withoutInterruption } from '../causes/circumstances.ts';
 import type { Hooked } from '../fixture/fixture.ts';
+import { takeTurn } from '../fixture/turns.ts';
 import { BROKEN_BEFORE, MoneyComparison } from '../money/comparison.ts';
-import { whyTimeStands } from '../time/hooks-clock.ts';
 import { HooksDriver } from './driver.ts';
 import {
   type Answered,
   type Called,
   type Count,
+  type History,
   isClear,
   nameOf,
   noteAnswer,
   type Order,
   type Plan,
-  type Sight,
+  type Records,
 } from './history.ts';
 import {
   attributed,
@@ -37,27 +40,49 @@ import {
 } from './judge.ts';
 import { isRefusalOfNewOrder, lackOfFunds } from './lack-of-funds.ts';
 import { eventsShowing, scheduleOf, timelineOf } from './narration.ts';
-import { MAX_TRYING_MS, mayBeRecovering, PAUSES_MS } from './retries.ts';
+import { findRecords, PausePointChoice, whyTimeStands } from './parts.ts';
+import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, PAUSES_MS } from './retries.ts';
 
 export type HooksTarget = Target & Hooked;
 
 export interface Learnt {
-  readonly sight: Sight | null;
+  readonly records: Records | null;
   readonly canReserve: boolean;
   readonly hasLedger: boolean;
+  /** The hooks have written to their data folder. */
+  readonly hasFiles: boolean;
+  /** The kinds of pause points at which a relay can inject faults. */
+  readonly relayed: readonly string[];
+  /** How these hooks could be led through a relay. */
+  readonly wayToRelay: string | null;
+  /** A line for each address that the hooks were seen to call directly. */
+  readonly bypasses: readonly string[];
   /** What the cases could not look for, as lines under `Not tested`. */
   readonly unseen: readonly string[];
   /** The same for time. A case that has tried to skip some always leaves a line. */
   readonly unmovedClocks: readonly string[];
 }
 
-export const NO_PROVIDER = 'only for hooks that call a provider which the harness mocks';
-export const NO_DATABASE = 'only for hooks with a `database`';
-export const NO_LEDGER = 'only for hooks with a `ledger`';
+/** What `reserve` accepts, as a measure of one account's balance. */
+export interface FreeFunds {
+  /** What is wrong with the funds after a call of this hook, if anything. */
+  mismatch(hook: Exclude<keyof Hooks, 'lookUp'>): Promise<Pick<Breach, 'saw' | 'moved'> | undefined>;
+  /** Takes the present funds for right. */
+  startOver(): Promise<void>;
+}
+
+export interface Violation {
+  readonly breach: Breach;
+  readonly order: Order | undefined;
+  /** The history as it was then, and the indexes of its events that show the violation. */
+  readonly history: History;
+  readonly events: readonly number[];
+}
 
 /** What a trial must know of its case before the hooks start. */
 export interface Demands {
-  readonly needs: readonly string[];
+  /** Why the case does not apply, as far as that is known without a start. */
+  whyNotStarted?(trial: HooksTrial): string | null;
   readonly skipsTime?: boolean;
 }
 
@@ -65,6 +90,14 @@ type Call = readonly [HookName, Order, (Plan | undefined)?];
 
 const withStop = (breach: Breach, order: Order | undefined): Breach =>
   order?.stop === undefined ? breach : { ...breach, saw: `${order.stop}. ${breach.saw}` };
+
+const checkOf = ({ breach, events }: Violation, circumstances: Circumstances): Check => ({
+  clause: RULE_OF[breach.hook],
+  ok: false,
+  saw: breach.saw,
+  reason: reasonFor(breach, circumstances, events),
+  after: events.at(-1),
+});
 
 export class HooksTrial extends Trial {
   /** Baselines know hooks by this name. */
@@ -75,34 +108,64 @@ export class HooksTrial extends Trial {
   readonly unseen = new Set<string>();
   readonly unmovedClocks = new Set<string>();
   readonly money: MoneyComparison;
-  private readonly needs: Demands['needs'];
+  readonly pausePoints: PausePointChoice;
+  readonly canKill: boolean = this.options.target.cannotCrash === null;
+  /** Only while `hooks-balance` measures them. */
+  freeFunds: FreeFunds | undefined;
+  /** How long the case has waited for locks that a store has kept. */
+  lockedOutMs = 0;
+  /** The first violation, if only a control run can show its cause. */
+  unexplained: Violation | undefined;
+  private readonly demands: Demands;
   private readonly zero = preciseTime();
+  private readonly turns: Promise<() => void>[] = [];
   private suspect: Suspect | undefined;
+  /** The history that the report shows, once there is a violation. */
+  private shown: History | undefined;
+  /** From the start of a control run on, violations go here, and count for no verdict. */
+  private violationsOfControl: Violation[] | undefined;
+  private isOver = false;
 
-  constructor(options: TrialOptions, sight: Sight | null, { needs, skipsTime = false }: Demands = { needs: [] }) {
+  constructor(options: TrialOptions, records: Records | null, demands: Demands = {}) {
     super(options);
-    const hasClock = skipsTime && whyTimeStands(options, sight) === undefined;
-    this.driver = new HooksDriver(options.target as HooksTarget, { ...options, name: this.name }, sight, hasClock);
-    this.money = new MoneyComparison(this.driver, (breach, order) => this.fail(withStop(breach, order)));
-    this.needs = needs;
+    const hasClock = demands.skipsTime === true && whyTimeStands(options, this.source) === undefined;
+    this.driver = new HooksDriver(options.target as HooksTarget, { ...options, name: this.name }, records, hasClock);
+    this.money = new MoneyComparison(this.driver, (breach, order) => this.reportBalance(breach, order));
+    this.pausePoints = new PausePointChoice(this.driver, this.canKill, this.unseen);
+    this.demands = demands;
+  }
+
+  start(): Promise<void> {
+    return this.unlessHopeless(this.startHooks());
   }
 
   /** Most cases need something that many hooks lack, and those are not even started for them. */
-  async start(): Promise<void> {
-    const { driver, needs } = this;
-    const hasStartedBefore = driver.sight !== null;
-    const { database, ledger = this.source.file?.spec.ledger } = this.options.target as HooksTarget;
-    if (hasStartedBefore && needs.includes('provider') && !driver.callsProvider) throw new NotApplicable(NO_PROVIDER);
-    if (hasStartedBefore && needs.includes('database') && database === undefined) throw new NotApplicable(NO_DATABASE);
-    if (hasStartedBefore && needs.includes('ledger') && ledger === undefined) throw new NotApplicable(NO_LEDGER);
+  private async startHooks(): Promise<void> {
+    const { driver } = this;
+    const hasStartedBefore = driver.records !== null;
+    const whyNot = hasStartedBefore ? this.demands.whyNotStarted?.(this) : null;
+    if (whyNot) throw new NotApplicable(whyNot);
+    await this.takeTurns();
     await driver.start().catch((error: unknown) => {
       const isDueToClock =
         hasStartedBefore && error instanceof CannotStart && driver.fixture.clock?.variables.LD_PRELOAD;
       throw isDueToClock ? new NotApplicable(`the hooks do not start on the harness's clock: ${error.message}`) : error;
     });
     await this.money.begin();
-    driver.sight ??= await this.unlessMute(driver.findSight((order) => this.afterFirstCall(order)));
+    driver.records ??= await findRecords(driver, this.source, (order) => this.afterFirstCall(order));
     if (this.money.wasBrokenBefore) this.unseen.add(BROKEN_BEFORE);
+  }
+
+  private async takeTurns(): Promise<void> {
+    const { vendorService: service, stores } = this.options.target as HooksTarget;
+    const isAloneAt = new Map(service && [[service.turnName, this.demands.skipsTime === true]]);
+    for (const { turnName } of stores?.values() ?? []) if (turnName !== undefined) isAloneAt.set(turnName, true);
+    for (const [name, isAlone] of isAloneAt) {
+      const turn = takeTurn(name, isAlone);
+      this.turns.push(turn);
+      await turn;
+      if (this.isOver) throw new CannotStart('the case is over');
+    }
   }
 
   /**
@@ -116,10 +179,15 @@ export class HooksTrial extends Trial {
     });
   }
 
-  /** A command that answers no call at all would fail every further case in the same slow way. */
-  unlessMute<T>(work: Promise<T>): Promise<T> {
+  /** A command that answers no call at all, or a mistake in the set-up, would fail every further case in the same slow way. */
+  unlessHopeless<T>(work: Promise<T>): Promise<T> {
     return work.catch((error: unknown) => {
+      const { accounts, fixture } = this.driver;
+      const isOfSetUp =
+        error instanceof CouldNotRun &&
+        (error.fault === 'adapter' || accounts?.isOpeningChecked === false || fixture.problem !== undefined);
       if (error instanceof Unanswered) this.hopeless = error.message;
+      else if (isOfSetUp) this.hopeless = `the set-up has a mistake: see the message of ${this.options.name}`;
       throw error;
     });
   }
@@ -128,8 +196,8 @@ export class HooksTrial extends Trial {
     return this.driver.fixture.canReserve;
   }
 
-  get callsProvider(): boolean {
-    return this.driver.callsProvider;
+  get seesBalances(): boolean {
+    return (this.driver.accounts ?? this.driver.fixture.audit ?? this.freeFunds) !== undefined;
   }
 
   get lastAsked(): string | undefined {
@@ -149,9 +217,10 @@ export class HooksTrial extends Trial {
       send === undefined ? calls.map((each) => driver.ask(...each).then(withCount)) : (await send()).map(withCount),
     );
     const all = answered.map(({ called }) => called);
-    if (driver.provider.isAmbiguous) throw new NotApplicable('its requests do not say which key they are for');
+    if (driver.hasProviderRecords && driver.provider.isAmbiguous)
+      throw new NotApplicable('its requests do not say which key they are for');
     const refusal = answered.find(({ called, after }) => isRefusalOfNewOrder(called, after, this.canReserve));
-    if (refusal !== undefined && !this.callsProvider) await this.endIfFundsAreUsedUp(refusal.called);
+    if (refusal !== undefined && !driver.hasProviderRecords) await this.endIfFundsAreUsedUp(refusal.called);
     for (const [index, { called, after }] of answered.entries()) {
       /** `not now` speaks only for the requests of its own call, and those of overlapping calls look alike. */
       const overlaps = all.some((other) => other !== called && other.order === called.order);
@@ -174,7 +243,8 @@ export class HooksTrial extends Trial {
       const called = await this.call(hook, order);
       if (isClear(called.outcome)) return called.outcome;
       const isLastTry = tries >= PAUSES_MS.length || preciseTime() > deadline;
-      if (isLastTry && !mayBeRecovering(this.driver.history, preciseTime()))
+      const mayWait = (isExcused: typeof mayBeRecovering): boolean => isExcused(this.driver.history, preciseTime());
+      if (isLastTry && (this.violationsOfControl !== undefined || ![mayBeRecovering, mayBeLockedOut].some(mayWait)))
         this.report(judgeLastTry(called, await this.driver.count(order)), called);
       await sleep(PAUSES_MS[tries] ?? 1_000);
     }
@@ -199,21 +269,63 @@ export class HooksTrial extends Trial {
   report(found: Breach | undefined, failed?: Called | Order, mayBeLate = false): void {
     if (found === undefined) return;
     const order = failed !== undefined && 'order' in failed ? failed.order : failed;
-    this.fail(withStop(attributed(found, order, this.suspect), order), failed, mayBeLate);
+    this.fail(withStop(attributed(found, order, this.suspect), order), order, failed, mayBeLate);
   }
 
-  private fail(breach: Breach, failed?: Called | Order, mayBeLate = false): never {
-    const { hook, saw } = breach;
-    const events = eventsShowing(this.driver.history, hook, failed);
-    this.check({
-      clause: RULE_OF[hook],
-      ok: false,
-      saw,
-      reason: reasonFor(breach, events),
-      mayBeLate,
-      after: events.at(-1),
-    });
-    throw new Error(saw);
+  /** Like `report`, for a balance, which all orders of the story may have moved. */
+  reportBalance(breach: Breach, order: Order): never {
+    this.fail(withStop(breach, order), order);
+  }
+
+  override check(check: Check): void {
+    if (this.violationsOfControl === undefined) super.check(check);
+  }
+
+  /** Runs the control of the first violation, and lets that violation say what the control has shown. */
+  async controlled(
+    violation: Violation,
+    isTwin: (order?: Order) => boolean,
+    control: () => Promise<void>,
+  ): Promise<void> {
+    const { hook, code } = violation.breach;
+    const [check = {}] = this.failures;
+    const violations: Violation[] = [];
+    this.violationsOfControl = violations;
+    this.suspect = undefined;
+    const hasPassed = await control().then(
+      () => true,
+      () => false,
+    );
+    if (hasPassed) Object.assign(check, checkOf(violation, interruptedBy(violation.history, hook, violation.order)));
+    const simpler = hasPassed ? undefined : violations.find(({ order }) => isTwin(order));
+    if (simpler === undefined) return;
+    const isSameBug = simpler.breach.hook === hook && simpler.breach.code === code;
+    const circumstances = withoutInterruption(simpler.history, simpler.breach.hook, simpler.order);
+    Object.assign(check, checkOf(simpler, { ...circumstances, ...(!isSameBug && { foundAs: `${hook} ${code}` }) }));
+    this.shown = simpler.history;
+  }
+
+  /** Only the first violation of a case counts, since calls that were open beside it may fail for its sake. */
+  private fail(breach: Breach, order: Order | undefined, failed?: Called | Order, mayBeLate = false): never {
+    const live = this.driver.history;
+    const history = { ...live, calls: [...live.calls], events: [...live.events] };
+    const violation = { breach, order, history, events: eventsShowing(history, breach.hook, failed) };
+    this.violationsOfControl?.push(violation);
+    if (this.shown === undefined) {
+      this.shown = history;
+      this.check({ ...checkOf(violation, this.firstCircumstances(violation)), mayBeLate });
+    }
+    throw new Error(breach.saw);
+  }
+
+  /** The books were compared just before a wait, and `--power-loss` has controls of its own. */
+  private firstCircumstances(violation: Violation): Circumstances {
+    const { breach, history, order } = violation;
+    if (hasWaited(history)) return { after: 'wait' };
+    if (!hasInterruption(history)) return withoutInterruption(history, breach.hook, order);
+    if (this.options.power !== undefined) return interruptedBy(history, breach.hook, order);
+    if (breach.isOfInvariant !== true) this.unexplained = violation;
+    return { after: 'unknown' };
   }
 
   private judge(called: Answered, before: Count, after: Count): void {
@@ -251,17 +363,22 @@ export class HooksTrial extends Trial {
 
   timeline(): Timeline {
     const witnesses = this.failures.flatMap(({ after }) => after ?? []);
-    return timelineOf(this.driver.history, witnesses, this.driver.canReverse);
+    return timelineOf(this.shown ?? this.driver.history, witnesses, this.driver.canReverse);
   }
 
   schedule(): readonly ScheduleStep[] {
-    return scheduleOf(this.driver.history);
+    return scheduleOf(this.shown ?? this.driver.history);
   }
 
   async end(): Promise<void> {
-    const [{ spare }, { fixture }] = [this.options, this.driver];
-    await (spare !== undefined && fixture.isReusable && this.failures.length === 0
-      ? spare.leave(fixture)
-      : fixture.end());
+    const { spare } = this.options;
+    const { fixture } = this.driver;
+    const isLeftForNext = spare !== undefined && fixture.isReusable && this.failures.length === 0 && !fixture.problem;
+    this.isOver = true;
+    try {
+      await (isLeftForNext ? spare.leave(fixture) : fixture.end());
+    } finally {
+      for (const turn of this.turns) void turn.then((endTurn) => endTurn());
+    }
   }
 }

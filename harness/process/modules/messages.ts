@@ -1,5 +1,7 @@
 /** What the harness and the process of a module send each other, one message a line. */
+
 import { deserialize, serialize } from 'node:v8';
+import type { Contact } from '../../../io/socket-watch.ts';
 import type { Thrown } from '../../../io/thrown.ts';
 import type { HooksSetting } from '../../../kit/hooks/instance.ts';
 import type { Heard } from '../../../kit/hooks/wire.ts';
@@ -7,7 +9,7 @@ import type { HookCall, HookName } from '../../../kit/sink/hooks.ts';
 import type { Exception } from '../targets/target.ts';
 
 export type ToModule =
-  | { readonly type: 'create hooks'; readonly setting: HooksSetting }
+  | { readonly type: 'create hooks'; readonly setting: HooksSetting; readonly watchesSockets: boolean }
   | { readonly type: 'call'; readonly id: number; readonly hook: HookName; readonly call: HookCall }
   | {
       readonly type: 'create target';
@@ -19,6 +21,8 @@ export type ToModule =
 
 export type FromModule =
   | { readonly type: 'created'; readonly hooks: readonly string[] }
+  /** The hooks have written to a new connection. */
+  | { readonly type: 'contact'; readonly contact: Contact }
   | { readonly type: 'response'; readonly id: number; readonly heard: Heard }
   | { readonly type: 'rpc'; readonly message: unknown; readonly exception: Exception | undefined }
   | { readonly type: 'set'; readonly key: string; readonly value: unknown }

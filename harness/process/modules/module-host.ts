@@ -1,7 +1,9 @@
 /** The process of a user's module: `module-host FILE CACHE_FOLDER`. It starts after every kill, so it imports little. */
+
 import { writeFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { moduleAt } from '../../../io/module.ts';
+import { SocketWatch } from '../../../io/socket-watch.ts';
 import { thrownOf } from '../../../io/thrown.ts';
 import { type CreateHooks, type HooksInstance, hookNamesOf, responseOf } from '../../../kit/hooks/instance.ts';
 import { type CreateTarget, ObjectLife } from '../targets/in-process.ts';
@@ -54,14 +56,22 @@ async function exported<Factory>(...names: readonly string[]): Promise<Factory> 
 
 let hooks: HooksInstance;
 let wire: Wire;
+let sockets: SocketWatch | undefined;
+
+const watched = <Result>(work: () => Result): Result => (sockets === undefined ? work() : sockets.inside(work));
 
 async function obey(message: ToModule): Promise<void> {
   switch (message.type) {
-    case 'create hooks':
-      hooks = await (await exported<CreateHooks>('createHooks'))(message.setting);
+    case 'create hooks': {
+      if (message.watchesSockets) sockets = new SocketWatch((contact) => send({ type: 'contact', contact }));
+      const create = await exported<CreateHooks>('createHooks');
+      hooks = await watched(() => create(message.setting));
       return send({ type: 'created', hooks: hookNamesOf(hooks) });
-    case 'call':
-      return send({ type: 'response', id: message.id, heard: await responseOf(hooks, message.hook, message.call) });
+    }
+    case 'call': {
+      const heard = await watched(() => responseOf(hooks, message.hook, message.call));
+      return send({ type: 'response', id: message.id, heard });
+    }
     case 'create target': {
       const create: CreateTarget = async (host) =>
         (await exported<CreateTarget>(message.factory, 'default').catch(endAfter))(host);

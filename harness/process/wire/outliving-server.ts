@@ -17,10 +17,10 @@ const [QUIET_TURNS, MAX_TURNS] = [8, 200];
 export abstract class OutlivingServer {
   private readonly server: Server;
   /** On which a call waits for its answer. */
-  private readonly waiting = new Set<Socket>();
+  protected readonly waiting = new Set<Socket>();
   private state: 'answers' | 'is silent' | 'breaks connections' = 'answers';
   /** Connections and calls so far. */
-  private arrivals = 0;
+  protected arrivals = 0;
   protected base = '';
 
   constructor() {
@@ -30,8 +30,8 @@ export abstract class OutlivingServer {
     this.server.keepAliveTimeout = 0;
   }
 
-  /** `body`: undefined if it is too long, or was cut off. */
-  protected abstract answer(request: IncomingMessage, body: string | undefined): Promise<Answered>;
+  /** `body`: undefined if it is too long, or was cut off. `bytes` is the same body before it is decoded. */
+  protected abstract answer(request: IncomingMessage, body: string | undefined, bytes?: Buffer): Promise<Answered>;
 
   async open(): Promise<void> {
     if (this.base !== '') return;
@@ -80,8 +80,8 @@ export abstract class OutlivingServer {
     this.arrivals++;
     this.waiting.add(socket);
     response.once('close', () => this.waiting.delete(socket));
-    const body = await textOf(request);
-    const answered = this.state === 'answers' ? await this.answer(request, body) : null;
+    const bytes = await bodyOf(request);
+    const answered = this.state === 'answers' ? await this.answer(request, bytes?.toString('utf8'), bytes) : null;
     if (this.isSilent) return;
     if (answered === null || socket.destroyed) socket.destroy();
     else answered(response);
@@ -93,7 +93,7 @@ export abstract class OutlivingServer {
   }
 }
 
-async function textOf(request: IncomingMessage): Promise<string | undefined> {
+async function bodyOf(request: IncomingMessage): Promise<Buffer | undefined> {
   const parts: Buffer[] = [];
   let length = 0;
   try {
@@ -105,5 +105,5 @@ async function textOf(request: IncomingMessage): Promise<string | undefined> {
   } catch {
     return undefined;
   }
-  return Buffer.concat(parts).toString('utf8');
+  return Buffer.concat(parts);
 }

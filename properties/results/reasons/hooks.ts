@@ -1,6 +1,37 @@
 /** The reason codes of a vendor's hooks. Each has the fact `hook`: the one to repair. */
 const FACTS = ['hook'] as const;
 
+/** Further facts, by which the advice is chosen. Records of earlier releases have none of them. */
+export type Circumstances = {
+  /** An interruption is named only if the same calls have gone well without it. With `unknown`, the run shows no cause. */
+  readonly after:
+    | 'plain call'
+    | 'repeat'
+    | 'late reserve'
+    | 'release without reservation'
+    | 'concurrent copy'
+    | 'rival of its key'
+    | 'rival of another key'
+    | 'kill'
+    | 'restart'
+    | 'lost request'
+    | 'late request'
+    | 'lost reply'
+    | 'error'
+    | 'wait'
+    | 'unknown';
+  /** Where the call has met its fault or its kill. */
+  readonly at?: 'provider' | 'store';
+  /** The hook whose call was interrupted. */
+  readonly interrupted?: string;
+  /** The response of the interrupted call, or else of the blamed hook's last call. */
+  readonly response?: string;
+  /** How much money the blamed hook has moved, if the books show that. */
+  readonly moved?: 'too much' | 'too little' | 'another amount' | 'more than the funds' | 'a new reservation';
+  /** The hook and the code of the failed run, if its control run is shown with others. Baselines know the bug by these. */
+  readonly foundAs?: string;
+};
+
 export const HOOKS_REASONS = {
   'hooks/twice': FACTS,
   'hooks/other-act': FACTS,

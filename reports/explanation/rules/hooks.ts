@@ -1,5 +1,7 @@
 /** Harms, causes and fixes for a vendor's hooks. Each harm begins with the hook that was seen to fail. */
+
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
+import { causesByCircumstances } from './hooks-causes.ts';
 import { type Advice, advice, adviceFor, type Harm, harm, harmFor } from './row.ts';
 
 const RULES = {
@@ -12,8 +14,8 @@ const RULES = {
 const ANY = Object.keys(RULES).join(' ');
 const THROWS = 'it throws at every try. The kit takes an exception for unknown, and would repeat the call for ever';
 
-// biome-ignore format: a row is its code and harm, its cause, and its fix; the worst harm comes first
-const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, fix: string])[] = [
+// biome-ignore format: a row is its code and harm, and the cause and the fix that the code alone implies; the worst harm comes first
+const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause?: string, fix?: string])[] = [
   ['hooks/throws', 'threw {exception}', THROWS,
     'repair what {hook} throws. If the error only says that the work is done already, or was declined, return "done" or "refused"'],
   ['hooks/twice', 'took effect twice for one key',
@@ -39,11 +41,11 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
   ['hooks/forgets-key', 'has forgotten a key after a day', 'a job or an expiry removes the records of keys that were posted or released, or a query reads only recent ones',
     'keep the record of each `key` that has ended, and let {hook} find it however old it is'],
   ['hooks/unclear-as-refusal', 'takes an unclear error for a refusal', 'a timeout, a broken connection or an error status is answered as refused',
-    'let {hook} answer refused only if the provider has declined, and unknown on every other failure'],
+    'let {hook} answer refused only if the act itself is declined, and unknown on every other failure'],
   ['hooks/refused-without-reason', 'refuses what it must accept', 'the reply to a repeat, or to a request of its own that is wrong, is taken for a refusal',
     'let {hook} answer done for a repeat of what is done, and refused only if the act itself is declined'],
   ['hooks/failure-as-absent', 'takes a failed look-up for absent, so the payment is sent again', 'every reply but a success counts as "not found"',
-    'let {hook} answer absent only if the provider says that there is none, and unknown on every other reply'],
+    'let {hook} answer absent only if the provider or the store says that there is none, and unknown on every other reply'],
   ['hooks/look-up-lags', 'does not find an effect that exists, so the payment is sent again', 'the effect was only kept in memory, or it asks a search index, a cache, or under another name than post uses',
     'let {hook} read where the effect is written, by `key`'],
   ['hooks/hold-ends-early', 'makes a reservation that ends before its promise', 'a timer or an expiry ends the reservation before the time that was asked for, or it is only kept in memory',
@@ -62,8 +64,7 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
     'let {hook} end the hold of `key` before it answers; `reference` is empty if the answer of reserve was lost'],
   ['hooks/posted-after-release', 'leaves its hold, or post accepts a hold that has ended', 'without the books, the test sees a hold only by posting it, so either hook may be the one',
     'look for the hold in your books: if it is there, let release end it; if it has ended, let post answer refused for it'],
-  ['hooks/wrong-balance', 'leaves a wrong balance', 'the balance does not move exactly when, and by as much as, the record of the key changes',
-    'let {hook} change the record of `key` and the balance in one transaction that locks both, move only what that record held or now holds, and count reserved funds as spent. After an error, roll back and answer unknown'],
+  ['hooks/wrong-balance', 'leaves a wrong balance'],
   ['hooks/refusal-not-told', 'does not end after the provider has declined', 'a refusal for good is answered as unknown or not now',
     'answer refused from reserve and post, and done from release, once the provider has declined; change {hook}'],
   ['hooks/never-clear', 'never gives a clear answer', 'its request is wrong, a reply such as "done already" is not understood, or its response is none that docs/hooks.md lists',
@@ -76,6 +77,7 @@ export const HOOKS_HARMS: readonly Harm[] = [
 ];
 
 export const HOOKS_ADVICE: readonly Advice[] = [
+  ...causesByCircumstances(Object.keys(RULES)),
   adviceFor(
     'HOOK-RELEASE',
     'hooks/throws',
@@ -88,6 +90,6 @@ export const HOOKS_ADVICE: readonly Advice[] = [
     THROWS,
     'repair what lookup throws. If the error only says that there is no such effect, return "absent"',
   ),
-  ...ROWS.map(([code, , cause, fix]) => adviceFor(ANY, code, cause, fix)),
+  ...ROWS.flatMap(([code, , cause, fix]) => (cause && fix ? adviceFor(ANY, code, cause, fix) : [])),
   advice(ANY, null, null),
 ];

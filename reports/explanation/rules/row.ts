@@ -8,6 +8,8 @@ export interface Row {
   /** Empty if the reason is enough, whichever rule it breaks. */
   readonly rules: readonly string[];
   readonly codes?: readonly ReasonCode[];
+  /** Each of these facts of the reason must have one of these values. */
+  readonly when?: Readonly<Record<string, readonly string[]>>;
 }
 
 export interface Harm extends Row {

@@ -1,8 +1,8 @@
 /** A port of the harness that leads to a database server. It does not keep the process alive. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import type { Account, Engine, Passage } from '../../../effects/database/engine.ts';
-import { secured } from '../../../effects/database/relay.ts';
+import type { Account, Engine, Passage } from '../../../../effects/database/engine.ts';
+import { secured } from '../../../../effects/database/relay.ts';
 import type { StatementWatch } from './statement-watch.ts';
 
 export interface Destination {
@@ -57,6 +57,7 @@ export class DatabaseRelay {
       socket.setNoDelay().unref();
       socket.on('error', hangUp).on('close', () => this.sockets.delete(socket));
     }
+    this.watch?.noteConnecting(plain);
     once(plain, 'connect')
       .then(() => secured(engine, account, near, plain))
       .then((far) => engine.pass({ near, far, enter, ...(this.watch?.follow(near, far, hangUp) ?? UNWATCHED) }))

@@ -1,25 +1,13 @@
 /** The statements that hooks send through the relay. A call can be stopped before one of them reaches the server. */
+
 import type { Socket } from 'node:net';
-import type { Passage, Statement } from '../../../effects/database/engine.ts';
-import { kindOf, nameOf, shapeOf, tablesOf } from '../../../effects/database/statements.ts';
-import type { WrittenDatabase } from '../../../effects/file/flow-schema.ts';
-import { preciseTime } from '../../../io/clock.ts';
-import type { Change } from '../pause-points/watch.ts';
-
-export interface SeenStatement extends Change {
-  /** Its text without values. */
-  readonly label: string;
-  /** A commit is a write too. */
-  readonly isWrite: boolean;
-}
-
-/** What becomes of a statement. */
-export type Fate = 'pass' | 'cut' | 'lose reply' | 'fail' | 'fail alone';
-
-export interface StoppedStatement {
-  readonly label: string;
-  decide(fate: Fate): void;
-}
+import type { Passage, Statement } from '../../../../effects/database/engine.ts';
+import { kindOf, nameOf, shapeOf, tablesOf } from '../../../../effects/database/statements.ts';
+import type { WrittenDatabase } from '../../../../effects/file/flow-schema.ts';
+import { NO_FAULT } from '../../../../harness/search/faults.ts';
+import { preciseTime } from '../../../../io/clock.ts';
+import { Barrier } from '../../pause-points/barrier.ts';
+import type { Step } from '../../pause-points/pause-points.ts';
 
 interface Connection {
   /** The server's id of it, once it has logged in. */
@@ -41,10 +29,12 @@ const MOST_LEFT_OPEN = 20;
 export class StatementWatch {
   /** It rises with whatever passes in either direction. */
   traffic = 0;
+  /** The label of a step is the text of its statement, without values. */
+  readonly barrier = new Barrier();
+  /** The server has refused the latest connection. */
+  isDown = false;
   private readonly written: WrittenDatabase;
   private readonly connections = new Set<Connection>();
-  private readonly listeners = new Set<(statement: SeenStatement) => void>();
-  private gate: ((statement: SeenStatement) => Promise<Fate> | undefined) | undefined;
 
   constructor(written: WrittenDatabase) {
     this.written = written;
@@ -79,30 +69,12 @@ export class StatementWatch {
     };
   }
 
-  /** The statements that are sent while the work runs. The work sees that list grow. */
-  async during(work: (seen: readonly SeenStatement[]) => Promise<unknown>): Promise<readonly SeenStatement[]> {
-    const seen: SeenStatement[] = [];
-    const listener = (statement: SeenStatement): void => void seen.push(statement);
-    this.listeners.add(listener);
-    await work(seen).finally(() => this.listeners.delete(listener));
-    return seen;
-  }
-
-  /** Stops the `nth` statement from now on that `counts`. Undefined if the work ends before that. */
-  stopBefore(
-    nth: number,
-    counts: (statement: SeenStatement) => boolean,
-    work: Promise<unknown>,
-  ): Promise<StoppedStatement | undefined> {
-    let count = 0;
-    const stopped = new Promise<StoppedStatement>((announce) => {
-      this.gate = (statement) =>
-        counts(statement) && ++count === nth
-          ? new Promise((decide) => announce({ label: statement.label, decide }))
-          : undefined;
+  noteConnecting(far: Socket): void {
+    far.once('connect', () => {
+      this.isDown = false;
     });
-    return Promise.race([stopped, work.then(() => undefined)]).finally(() => {
-      this.gate = undefined;
+    far.once('error', ({ code }: NodeJS.ErrnoException) => {
+      this.isDown ||= code === 'ECONNREFUSED' || code === 'ENOENT';
     });
   }
 
@@ -120,21 +92,20 @@ export class StatementWatch {
   private async deal(statement: Statement, connection: Connection): Promise<void> {
     const shape = shapeOf(statement.text, this.written.kind);
     const seen = this.seenIn(statement, shape);
-    if (seen !== undefined) for (const listener of this.listeners) listener(seen);
     connection.state = 'stopped';
-    const fate = (await (seen && this.gate?.(seen))) ?? 'pass';
+    const { effect, reply } = (await (seen && this.barrier.pass(seen)))?.fault ?? NO_FAULT;
     connection.state = 'at the server';
     connection.isInTransaction = BEGINS.test(shape) || statement.isInTransaction;
-    if (fate === 'fail') await failWithError(statement, shape);
-    if (fate === 'fail alone') await failAlone(statement, shape);
-    if (fate === 'pass' || fate === 'lose reply') await statement.send(fate === 'pass');
-    if (fate === 'cut' || fate === 'lose reply') connection.hangUp();
+    if (reply === 'conflict') await failWithError(statement, shape);
+    if (reply === 'lock timeout') await failAlone(statement, shape);
+    if (effect === 'now') await statement.send(reply === 'true');
+    if (reply === 'none') connection.hangUp();
     connection.isInTransaction &&= !ENDS.test(shape);
     connection.state = 'idle';
   }
 
   /** What a driver sends to set up a connection does not count, since it depends on the state of its pool. */
-  private seenIn({ text, isInTransaction }: Statement, shape: string): SeenStatement | undefined {
+  private seenIn({ text, isInTransaction }: Statement, shape: string): Step | undefined {
     if (this.written.ignore?.some((part) => text.includes(part))) return undefined;
     const kind = kindOf(shape);
     if (kind === 'upkeep' && !BEGINS.test(shape)) return undefined;

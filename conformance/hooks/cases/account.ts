@@ -1,17 +1,16 @@
 /** The orders of one account, and what they have cost it. */
 import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
 import type { HookName, Outcome } from '../../../kit/sink/hooks.ts';
-import { reversalOf } from '../cases/reversals.ts';
-import type { Breakpoints } from '../pause-points/breakpoints.ts';
-import { measured, type UsualCall } from '../pause-points/usual-call.ts';
-import type { Order } from '../trial/history.ts';
+import { CURRENCY, newAccount } from '../money/accounts.ts';
+import { kitHookOf, type Order } from '../trial/history.ts';
 import { withDoubt } from '../trial/judge.ts';
-import { answered } from '../trial/steps.ts';
+import { answered, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { CURRENCY, newAccount } from './accounts.ts';
 
 export type Write = 'reserve' | 'post' | 'release' | 'reverse';
-export const hookOf = (write: Write): HookName => (write === 'reverse' ? 'post' : write);
+
+/** No other case uses this account. */
+const NAME = 'account-500';
 
 export class Account {
   /** Of the next orders. */
@@ -26,14 +25,18 @@ export class Account {
   }
 
   get spent(): number {
-    return this.orders
+    return this.trial.driver.history.orders
+      .filter(({ call }) => call.act.account === NAME)
       .filter(({ phase }) => phase === 'held' || phase === 'posted')
       .reduce((sum, { call, parent }) => sum + (parent ? -1 : 1) * Number(call.act.amount), 0);
   }
 
-  /** No other case uses this account. */
+  get openReservations(): readonly Order[] {
+    return this.orders.filter(({ phase }) => phase === 'held');
+  }
+
   order(amount = this.amount): Order {
-    const act = this.trial.source.file?.sample ?? { amount, currency: CURRENCY, account: 'account-500' };
+    const act = this.trial.source.file?.sample ?? { amount, currency: CURRENCY, account: NAME };
     return this.trial.driver.order({ act }, { account: this.inLedger, amount });
   }
 
@@ -45,13 +48,7 @@ export class Account {
   }
 
   async plain(write: Write): Promise<Order> {
-    return this.finish(hookOf(write), await this.readyFor(write));
-  }
-
-  /** Makes one more plain call, and measures it. */
-  async usualCall(write: Write, breakpoints?: Breakpoints): Promise<UsualCall> {
-    const order = await this.readyFor(write);
-    return measured(() => this.finish(hookOf(write), order), breakpoints);
+    return this.finish(kitHookOf(write), await this.readyFor(write));
   }
 
   async finish(hook: HookName, order: Order): Promise<Order> {

@@ -2,13 +2,13 @@
 import { join } from 'node:path';
 import mysql from 'mysql2/promise';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { StartedServer } from '../../../../conformance/hooks/database/started-server.ts';
+import { StartedServer } from '../../../../conformance/hooks/stores/sql/started-server.ts';
 import { type Ledger, runConformance } from '../../../../index.ts';
 import { expectCaught, MYSQL_BUGS } from '../ledger-bugs.ts';
 import { PROGRAMS } from '../run.ts';
 
 const { createHooks, SCHEMA } = await import(join(PROGRAMS, 'mysql-wallet.mjs'));
-const vendors = new StartedServer({ kind: 'mysql' }, false);
+const vendors = new StartedServer({ kind: 'mysql' });
 const pools = new Map<string, mysql.Pool>();
 let database: string;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { queryForDriver, withPostgresDefaults } from '../../../../conformance/hooks/database/vendor-url.ts';
+import { queryForDriver, withPostgresDefaults } from '../../../../conformance/hooks/stores/sql/vendor-url.ts';
 
 test.each([
   ['postgres:///shop', '?host=db.invalid&port=6543&sslmode=require'],

@@ -1,10 +1,12 @@
 /** The free funds of an account are the largest amount that `reserve` accepts. So hooks show a balance without any books. */
+
 import { sleep } from '../../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
+import { movedBy } from '../money/due.ts';
 import { SETTLING_MS } from '../trial/retries.ts';
 import { answered } from '../trial/steps.ts';
-import type { HooksTrial } from '../trial/trial.ts';
-import type { Account } from './account.ts';
+import type { FreeFunds, HooksTrial } from '../trial/trial.ts';
+import type { Account, Write } from './account.ts';
 
 /** Funds count as growing if so many measurements in a row find more. */
 const GROWING_ROUNDS = 3;
@@ -12,7 +14,7 @@ const LARGEST = 2 ** 52;
 const NO_BALANCE = 'the largest amount that reserve accepts is no plain balance';
 const REMEDY = 'A `ledger` can tell, as an option of the test or a field of its file (docs/hooks.md)';
 
-export class Funds {
+export class Funds implements FreeFunds {
   private readonly trial: HooksTrial;
   private readonly account: Account;
   private opening = 0;
@@ -42,11 +44,19 @@ export class Funds {
     await account.plain('reserve');
     if (!(await this.areDue())) throw new NotApplicable(NO_BALANCE);
     trial.driver.beginStory();
-    await account.plain('post');
+    const order = await account.plain('post');
     if (await this.areDue()) return;
-    if (await this.areDue(-account.amount))
-      trial.report({ hook: 'post', code: 'hooks/wrong-balance', saw: `after one post, ${await this.mismatch()}` });
+    const wrong = (await this.areDue(-account.amount)) ? await this.mismatch('post') : undefined;
+    if (wrong !== undefined)
+      trial.reportBalance(
+        { ...wrong, hook: 'post', code: 'hooks/wrong-balance', saw: `after one post, ${wrong.saw}` },
+        order,
+      );
     throw new NotApplicable(NO_BALANCE);
+  }
+
+  async startOver(): Promise<void> {
+    this.opening = (await this.measure()) + this.account.spent;
   }
 
   async areDue(beside = 0): Promise<boolean> {
@@ -55,14 +65,15 @@ export class Funds {
   }
 
   /** Only a multiple of the current amount is the doing of the current orders: a rolling limit gives back older ones. */
-  async mismatch(): Promise<string | undefined> {
+  async mismatch(hook: Write): ReturnType<FreeFunds['mismatch']> {
     const { spent, amount } = this.account;
     const due = this.opening - spent;
     const free = (await this.areDue()) ? due : await this.measure();
     if (free === due) return undefined;
     if (free === 0) throw new NotApplicable('reserve accepts no more orders of one account');
     const saw = `${free} can be reserved, and ${due} should be free`;
-    if ((free - due) % amount === 0) return `${saw} (each order is for ${amount})`;
+    if ((free - due) % amount === 0)
+      return { saw: `${saw} (each order is for ${amount})`, moved: movedBy(hook, amount, { free }, { free: due }) };
     throw new NotReached(`${saw}, which no order explains. ${REMEDY}`);
   }
 
@@ -78,7 +89,7 @@ export class Funds {
     this.trial.driver.beginStory();
     await this.account.plain('release');
     const saw = `${first} could be reserved, and after further reserves with their releases ${free}. Expected the same funds.`;
-    this.trial.report({ hook: 'release', code: 'hooks/wrong-balance', saw });
+    this.trial.report({ hook: 'release', code: 'hooks/wrong-balance', saw, moved: 'too much' });
   }
 
   private async measure(): Promise<number> {

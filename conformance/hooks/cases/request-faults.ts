@@ -1,0 +1,145 @@
+/** Every fault of the provider at every request of each hook, in each state in which the kit calls that hook. */
+import { preciseTime } from '../../../io/clock.ts';
+import { NotApplicable, NotJudged } from '../../../io/could-not-run.ts';
+import { type HookName, hookFor } from '../../../kit/sink/hooks.ts';
+import type { Attempt } from '../interruptions/interrupt.ts';
+import { Interrupter } from '../interruptions/loop.ts';
+import {
+  applicable,
+  type FaultRow,
+  type Interruption,
+  LATE_REQUEST,
+  REPLY_LOST,
+  REQUEST_FAULTS,
+  REQUEST_LOST,
+  SILENCE,
+  UNAVAILABLE,
+} from '../interruptions/table.ts';
+import { MOST_FAULTY_RETRIES } from '../provider/provider-server.ts';
+import type { Answered, Fault, Order, Plan, Sent } from '../trial/history.ts';
+import { deliverLate, ended, expectReleased, fresh, held, posted } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+
+const MOST_REQUESTS = 6;
+const NO_REQUEST = 'the hook sends no request to the provider';
+const BYPASSED =
+  'no request of the hooks has passed the relay to your service, so none has met a fault. Take the URL inside createHooks, as in `createHooks = ({ providerUrl }) => { const client = new Client(providerUrl); … }`. A module or a command also gets that URL in FINALITY_PROVIDER_URL, or in the variable that its file names';
+
+/** Call this after an order was posted. */
+export function expectServiceInUse({ driver }: HooksTrial): void {
+  if (driver.fixture.service !== undefined && !driver.hasSentRequests) throw new NotJudged(BYPASSED);
+}
+
+const faultsOf = (trial: HooksTrial, hook: HookName, rows: readonly FaultRow[]): readonly Fault[] =>
+  trial.driver.sendsRequests ? applicable(rows, trial, hook).map(({ fault }) => fault) : [];
+
+/** The hook has had its effect, and does not know. */
+export async function unconfirmed(trial: HooksTrial, hook: HookName, order: Order): Promise<Order> {
+  const [replyLost] = faultsOf(trial, hook, [REPLY_LOST]);
+  await trial.call(hook, order, (_, isWrite) => (isWrite ? replyLost : undefined));
+  return order;
+}
+
+type Ready = (trial: HooksTrial) => Promise<Order>;
+
+const STATES: Readonly<Record<HookName, readonly Ready[]>> = {
+  reserve: [fresh],
+  post: [held, posted],
+  release: [held, fresh, (trial) => unconfirmed(trial, 'reserve', trial.driver.order())],
+  lookUp: [async (trial) => unconfirmed(trial, 'post', await held(trial)), held, posted],
+};
+
+const firstOf = (hook: HookName): Ready => STATES[hook][0] ?? fresh;
+const endOf = (hook: HookName): 'release' | 'post' => (hook === 'reserve' || hook === 'release' ? 'release' : 'post');
+
+/** Where no records show what a call has done, the next hook must confirm its "done". */
+async function confirmDone(trial: HooksTrial, { hook, order, outcome, sent }: Answered): Promise<void> {
+  if (outcome !== 'done' || hook === 'lookUp' || (await trial.driver.count(order)).isInferred !== true) return;
+  if (sent.every(({ fault }) => fault === undefined)) return;
+  await trial.blaming({ hook: hookFor(hook, order.call), code: 'hooks/unclear-as-done' }, async () => {
+    if (hook === 'release') await expectReleased(trial, order, 'hooks/hold-left');
+    else await trial.finish(hook === 'reserve' ? 'post' : 'lookUp', order);
+  });
+}
+
+/** The kit releases a key whose reserve was unclear, and repeats any other hook. */
+async function conclude(trial: HooksTrial, { called }: Attempt): Promise<void> {
+  const { hook, order, outcome } = called;
+  /** No release follows "not now", so a request that is still on its way must reserve nothing. */
+  if (hook === 'reserve' && outcome === 'not now') await deliverLate(trial);
+  if (hook !== 'reserve') await confirmDone(trial, called);
+  await ended(trial, order, endOf(hook));
+  if (hook === 'release') await trial.call('reserve', order);
+  if (endOf(hook) === 'release') await expectReleased(trial, order, 'hooks/overtaken');
+  else if (!trial.driver.hasProviderRecords) await trial.finish('lookUp', order);
+}
+
+async function repeatReserve(trial: HooksTrial, { called }: Attempt): Promise<void> {
+  const { order } = called;
+  await confirmDone(trial, called);
+  await trial.call('reserve', order);
+  await ended(trial, order, order.phase === 'posted' ? 'post' : 'release');
+}
+
+async function tryRows(
+  trial: HooksTrial,
+  hook: HookName,
+  ready: Ready,
+  rows: readonly Interruption[],
+  end = conclude,
+): Promise<number> {
+  const situation = { hook, ready: () => ready(trial), conclude: (attempt: Attempt) => end(trial, attempt) };
+  const interrupter = await Interrupter.of(trial, situation, ['request']);
+  return interrupter.tryEach(rows, MOST_REQUESTS);
+}
+
+export async function meetFaults(trial: HooksTrial, hook: HookName, states = STATES[hook]): Promise<void> {
+  /** Each kill costs a start, so kills come only in the usual state. */
+  const withoutKills = REQUEST_FAULTS.filter(({ kind }) => kind !== 'kill');
+  let attempts = 0;
+  for (const ready of states)
+    attempts += await tryRows(trial, hook, ready, ready === states[0] ? REQUEST_FAULTS : withoutKills);
+  if (hook === 'reserve') await tryRows(trial, hook, fresh, REQUEST_FAULTS, repeatReserve);
+  if (attempts === 0) throw new NotApplicable(NO_REQUEST);
+}
+
+/** A silence takes seconds, so it meets the requests of one state only. */
+export async function meetSilence(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
+  if (applicable([SILENCE], trial, hook).length === 0) throw new NotApplicable('the file leaves out the fault "late"');
+  if ((await tryRows(trial, hook, ready, [SILENCE])) === 0) throw new NotApplicable(NO_REQUEST);
+}
+
+/** What the first try has left in memory is gone at the second. */
+export async function acrossRestarts(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
+  for (const fault of faultsOf(trial, hook, [LATE_REQUEST, REPLY_LOST])) {
+    const order = await ready(trial);
+    await trial.call(hook, order, (index, isWrite) => (isWrite && index <= MOST_FAULTY_RETRIES ? fault : undefined));
+    await trial.driver.kill();
+    await trial.call(hook, order);
+    await ended(trial, order, endOf(hook));
+  }
+}
+
+/** Hooks that pause between their own retries get fewer calls. */
+const isLongEnough = (calls: number, ms: number): boolean => calls >= 32 || ms > (calls < 12 ? 15_000 : 2_000);
+
+/** All requests fail. If the hook reads too, then only its writes fail for as long again. */
+export async function meetOutage(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
+  const [fault] = faultsOf(trial, hook, [UNAVAILABLE, REQUEST_LOST]);
+  if (fault === undefined) throw new NotApplicable('the file leaves out the faults of an outage');
+  const order = await ready(trial);
+  const givesUp = { hook: hookFor(hook, order.call), code: 'hooks/gives-up' } as const;
+  const requests: Sent[] = [];
+  for (const failsReads of [true, false]) {
+    for (let [calls, began] = [0, preciseTime()]; !isLongEnough(calls, preciseTime() - began); calls++) {
+      const plan: Plan = (_, isWrite) => (isWrite || failsReads ? fault : undefined);
+      const { sent } = await trial.blaming(calls > 1 ? givesUp : undefined, () => trial.call(hook, order, plan));
+      if (requests.push(...sent) === 0) throw new NotApplicable(NO_REQUEST);
+    }
+    if (hook === 'lookUp' || requests.every(({ isWrite }) => isWrite)) break;
+  }
+  trial.driver.history.outageEndedAt = preciseTime();
+  await ended(trial, order, endOf(hook));
+  if (hook === 'post') await trial.finish('lookUp', order);
+  await posted(trial);
+}

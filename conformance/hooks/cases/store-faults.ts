@@ -1,0 +1,83 @@
+/** Pauses a call of one hook before each of its statements or writes to a store, and tries every rival and every fault there. */
+import { NotApplicable, NotJudged } from '../../../io/could-not-run.ts';
+import type { Hooks } from '../../../kit/sink/hooks.ts';
+import { type Attempt, endOtherOrders } from '../interruptions/interrupt.ts';
+import { Interrupter } from '../interruptions/loop.ts';
+import {
+  COPY,
+  type Interruption,
+  LATE_RESERVE,
+  OTHER_ORDERS,
+  OVERTAKING_RELEASE,
+  STATEMENT_ERROR,
+  STORE_FAULTS,
+} from '../interruptions/table.ts';
+import { IN_STORES } from '../pause-points/pause-points.ts';
+import type { Order } from '../trial/history.ts';
+import { ended, expectReleased, fresh, held, posted, reversalOf } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+
+/** Without a ledger the orders come out of the vendor's stock, which need cover only about 70. */
+const MOST_POINTS = { withLedger: 40, without: 8 } as const;
+
+/** `hooks-last-funds` and `hooks-restart-between-tries` try the remaining rows. */
+const ALL_ROWS = [COPY, ...OTHER_ORDERS, OVERTAKING_RELEASE, LATE_RESERVE, ...STORE_FAULTS];
+
+/** A way through the code of a hook, by the state in which its call finds the order. */
+type Path = readonly [ready: (trial: HooksTrial) => Promise<Order>, rows: readonly Interruption[]];
+
+const PATHS: Readonly<Record<keyof Hooks, readonly Path[]>> = {
+  reserve: [
+    [fresh, ALL_ROWS],
+    [held, [OVERTAKING_RELEASE, STATEMENT_ERROR]],
+  ],
+  post: [[held, ALL_ROWS]],
+  release: [
+    [held, ALL_ROWS],
+    [fresh, [LATE_RESERVE, STATEMENT_ERROR]],
+  ],
+  lookUp: [
+    [posted, ALL_ROWS],
+    [held, [STATEMENT_ERROR]],
+  ],
+  reverse: [[async (trial) => reversalOf(trial, await posted(trial)), ALL_ROWS]],
+};
+
+/** Repeats the call as the kit would, and takes its order to an end. */
+async function conclude(trial: HooksTrial, attempt: Attempt): Promise<void> {
+  const { hook, order } = attempt.called;
+  await endOtherOrders(trial, attempt);
+  if (hook === 'reserve' && order.phase === 'new') await trial.finish(hook, order);
+  if (order.phase === 'releasing' || order.phase === 'released') {
+    const wasHeld = trial.driver.history.calls.some((each) => each.order === order && each.phaseBefore === 'held');
+    await ended(trial, order, 'release');
+    await trial.call('reserve', order);
+    await expectReleased(trial, order, wasHeld ? 'hooks/hold-left' : 'hooks/overtaken');
+  } else await trial.finish('lookUp', await ended(trial, order, 'post'));
+  await trial.money.audit();
+}
+
+/** Throws if the work, which has just begun, sends nothing to some store. A service that the test has started may own that store. */
+export async function expectStoresInUse(trial: HooksTrial, work: Promise<unknown>): Promise<void> {
+  const { stores, service } = trial.driver.fixture;
+  const [, ...steps] = await Promise.all([work, ...stores.map((store) => store.stepsOf(work))]);
+  const unused = stores.find((_, index) => steps[index]?.length === 0);
+  if (unused !== undefined && service?.isStarted !== true) throw new NotJudged(unused.ifBypassed);
+}
+
+export async function meetStoreFaults(trial: HooksTrial, hook: keyof Hooks): Promise<void> {
+  /** A driver that bypasses the relay may still use it for its first contact. */
+  await trial.finish('lookUp', trial.driver.order());
+  await expectStoresInUse(trial, posted(trial));
+  const most = trial.driver.accounts === undefined ? MOST_POINTS.without : MOST_POINTS.withLedger;
+  let attempts = 0;
+  for (const [ready, rows] of PATHS[hook]) {
+    const situation = { hook, ready: () => ready(trial), conclude: (attempt: Attempt) => conclude(trial, attempt) };
+    const interrupter = await Interrupter.of(trial, situation, IN_STORES);
+    attempts += await interrupter.tryEach(rows, most);
+  }
+  if (attempts > 0) return;
+  const why = `${hook.toLowerCase()} sends no statement through the relay`;
+  trial.unseen.add(`races and faults in the database, where ${why}`);
+  throw new NotApplicable(why);
+}

@@ -1,0 +1,65 @@
+/** What had happened to an order before its violation, as a pure function of the history. The report chooses its advice by this. */
+import { type Hooks, hookFor } from '../../../kit/sink/hooks.ts';
+import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
+import { type Called, type History, type HistoryEvent, isProbe, kindOfFault, type Order } from '../trial/history.ts';
+import { PHASE_AFTER } from '../trial/judge.ts';
+
+type Interrupted = Pick<Circumstances, 'after' | 'at'>;
+
+function rivalryOf({ hook, order, overlaps }: Called): Interrupted | undefined {
+  const ofKey = overlaps.filter((other) => other.order === order);
+  if (ofKey.length === 0) return overlaps.length === 0 ? undefined : { after: 'rival of another key' };
+  return { after: ofKey.every((other) => other.hook === hook) ? 'concurrent copy' : 'rival of its key' };
+}
+
+function interruptionOf(called: Called): Interrupted | undefined {
+  const { storeFault, wasKilled, sent } = called;
+  /** A mere delay only makes calls overlap. */
+  const requestFault = sent.find(({ fault }) => fault !== undefined && fault.delay === undefined)?.fault;
+  if (requestFault !== undefined)
+    return { after: requestFault.effect === 'late' ? 'late request' : kindOfFault(requestFault), at: 'provider' };
+  if (storeFault !== undefined) return { after: kindOfFault(storeFault), at: 'store' };
+  return wasKilled ? { after: 'kill', at: 'store' } : rivalryOf(called);
+}
+
+/** Whether anything but plain calls has happened in the trial, also to earlier orders. */
+export const hasInterruption = ({ calls, kills }: History): boolean =>
+  kills > 0 || calls.some((called) => interruptionOf(called) !== undefined);
+
+const callsIn = (events: readonly HistoryEvent[]): readonly Called[] =>
+  events.flatMap((event) => (event.type === 'call' && !isProbe(event.called) ? event.called : []));
+
+export const hasWaited = ({ events }: History): boolean =>
+  events.some((event) => event.type === 'note' && event.kind === 'timer');
+
+/** For a violation that needs an interruption. The interruptions of the order itself count first. */
+export function interruptedBy({ events }: History, blamed: keyof Hooks, order: Order | undefined): Circumstances {
+  const interrupted = callsIn(events).filter((called) => interruptionOf(called) !== undefined);
+  const ofOrder = interrupted.filter((called) => called.order === order);
+  const called = ofOrder.findLast(({ hook, order: { call } }) => hookFor(hook, call) === blamed) ?? ofOrder.at(-1);
+  const interruption = called && interruptionOf(called);
+  if (called !== undefined && interruption !== undefined)
+    return {
+      ...interruption,
+      interrupted: hookFor(called.hook, called.order.call),
+      response: called.outcome ?? 'unknown',
+    };
+  const hasRestarted = events.some((event) => event.type === 'note' && event.kind === 'crash');
+  return { after: hasRestarted && interrupted.length === 0 ? 'restart' : 'unknown' };
+}
+
+/** For a violation that needs no interruption: how the last call of the blamed hook has found its order. */
+export function withoutInterruption({ calls }: History, blamed: keyof Hooks, order: Order | undefined): Circumstances {
+  const ofOrder = calls.filter((each) => each.order === order && !isProbe(each));
+  const last = ofOrder.findLast(({ hook, order: { call } }) => hookFor(hook, call) === blamed);
+  if (last === undefined) return { after: 'plain call' };
+  const { hook, phaseBefore, outcome: response = 'unknown' } = last;
+  const isRepeat = phaseBefore === PHASE_AFTER[hook] || ofOrder.some((each) => each !== last && each.hook === hook);
+  if (ofOrder.at(-1)?.hook === 'reserve' && (order?.phase === 'posted' || order?.phase === 'released'))
+    return { after: 'late reserve', response };
+  if (isRepeat) return { after: 'repeat', response };
+  return {
+    after: hook === 'release' && phaseBefore === 'new' ? 'release without reservation' : 'plain call',
+    response,
+  };
+}

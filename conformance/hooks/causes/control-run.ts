@@ -1,0 +1,138 @@
+/**
+ * Before a report blames an interruption, a *control run* repeats the same calls and amounts without it: one after the other, in hooks
+ * that have just started, on fresh keys and accounts. If the control fails too, the report shows that simpler run.
+ */
+import { sleep, waitUntil } from '../../../io/clock.ts';
+import { hookFor } from '../../../kit/sink/hooks.ts';
+import { newAccount, type TestAccount } from '../money/accounts.ts';
+import { type Called, isClear, isProbe, type Order } from '../trial/history.ts';
+import { PAUSES_MS, SETTLING_MS, TIMEOUT_MS } from '../trial/retries.ts';
+import { answered, expectReleased, reversalOf } from '../trial/steps.ts';
+import type { HooksTrial, Violation } from '../trial/trial.ts';
+
+/** A further repeat in a row shows nothing new. */
+const MOST_REPEATS = 2;
+
+/** The orders of the control, each of which stands for an order of the failed run. */
+class Twins {
+  readonly byOriginal = new Map<Order, Order>();
+  private readonly accounts = new Map<TestAccount, TestAccount>();
+  private readonly accountNames = new Map<unknown, unknown>();
+  private readonly trial: HooksTrial;
+
+  constructor(trial: HooksTrial) {
+    this.trial = trial;
+  }
+
+  of(original: Order): Order {
+    const twin = this.byOriginal.get(original) ?? this.make(original);
+    this.byOriginal.set(original, twin);
+    return twin;
+  }
+
+  private make(original: Order): Order {
+    const { parent, mayLackFundsAt } = original;
+    const twin = parent === undefined ? this.onFreshAccount(original) : reversalOf(this.trial, this.of(parent));
+    return Object.assign(twin, mayLackFundsAt && { mayLackFundsAt });
+  }
+
+  private onFreshAccount(original: Order): Order {
+    const { driver, freeFunds, source } = this.trial;
+    const { act, holdMs } = original.call;
+    const charge = driver.accounts?.of(original);
+    if (charge !== undefined) {
+      const account = this.accounts.get(charge.account) ?? newAccount(charge.account.funds);
+      this.accounts.set(charge.account, account);
+      return driver.order({ holdMs }, { ...charge, account });
+    }
+    /** The sample of a file has only one account, and so has the measurement of the free funds. */
+    if (freeFunds !== undefined || source.file?.sample !== undefined) return driver.order({ act, holdMs });
+    const twin = driver.order({ holdMs });
+    const account = this.accountNames.get(act.account) ?? twin.call.act.account;
+    this.accountNames.set(act.account, account);
+    twin.call = { ...twin.call, act: { ...act, account } };
+    return twin;
+  }
+}
+
+/** The calls for all orders of the story that has failed. */
+function callsToRepeat({ driver: { history } }: HooksTrial, { order }: Violation): readonly Called[] {
+  const ofStory = history.events.flatMap((event) => (event.type === 'call' ? event.called.order : []));
+  const orders = new Set([order, ...ofStory].flatMap((each) => [each, each?.parent]));
+  const calls = history.calls.filter((called) => orders.has(called.order));
+  return calls.filter((called, index) => {
+    const before = calls.slice(Math.max(0, index - MOST_REPEATS), index);
+    return before.filter(({ hook, order }) => hook === called.hook && order === called.order).length < MOST_REPEATS;
+  });
+}
+
+async function expectFreeFunds(trial: HooksTrial, { hook }: Called, twin: Order): Promise<void> {
+  const name = hookFor(hook, twin.call);
+  if (name === 'lookUp' || (await trial.freeFunds?.mismatch(name)) === undefined) return;
+  await sleep(SETTLING_MS);
+  const wrong = await trial.freeFunds?.mismatch(name);
+  if (wrong !== undefined)
+    trial.reportBalance(
+      { ...wrong, hook: name, code: 'hooks/wrong-balance', saw: `after ${name}(${twin.name}), ${wrong.saw}` },
+      twin,
+    );
+}
+
+async function repeat(trial: HooksTrial, called: Called, twin: Order): Promise<void> {
+  const { hook } = called;
+  if (isProbe(called)) {
+    const wasHeld = trial.driver.history.calls.some(
+      ({ order, phaseBefore }) => order === twin && phaseBefore === 'held',
+    );
+    await expectReleased(trial, twin, wasHeld ? 'hooks/hold-left' : 'hooks/overtaken');
+    twin.phase = 'released';
+    return;
+  }
+  /** The other order may have got the last funds this time. */
+  const lacksReservation = hook === 'post' && trial.canReserve && twin.parent === undefined && twin.phase === 'new';
+  if (lacksReservation) return;
+  if (called.wasDeclined) twin.isDeclined = true;
+  const hasEnded = twin.phase === 'posted' || twin.phase === 'released';
+  /** Only these calls must come to a definite response. */
+  const mustBeClear =
+    hook === 'lookUp' || hook === 'release' || (!hasEnded && !(hook === 'reserve' && twin.phase === 'held'));
+  await (mustBeClear ? trial.finish(hook, twin) : trial.call(hook, twin));
+  await trial.review(twin);
+  await expectFreeFunds(trial, called, twin);
+}
+
+/** Throws if the hooks do not work at all any more, as when the interruption has left a lock on all their books. */
+async function startAnew(trial: HooksTrial): Promise<void> {
+  const { driver } = trial;
+  if (trial.canKill) await driver.kill();
+  const order = driver.order();
+  for (const pause of PAUSES_MS) {
+    if (isClear((await driver.ask('lookUp', order)).outcome)) return trial.freeFunds?.startOver();
+    await sleep(pause);
+  }
+  throw new Error('the hooks give no definite response');
+}
+
+async function control(trial: HooksTrial, violation: Violation, twins: Twins): Promise<void> {
+  const { driver } = trial;
+  const calls = callsToRepeat(trial, violation);
+  await waitUntil(async () => driver.openCalls === 0, TIMEOUT_MS);
+  driver.provider.dropLate();
+  trial.money.startOver();
+  await startAnew(trial);
+  driver.beginStory();
+  for (const called of calls) await repeat(trial, called, twins.of(called.order));
+  await trial.money.compareAll();
+}
+
+/** Call this once the case has ended. It changes what a violation shows and advises, and never whether there is one. */
+export async function explainViolation(trial: HooksTrial): Promise<void> {
+  const violation = trial.unexplained;
+  if (violation === undefined) return;
+  const twins = new Twins(trial);
+  const isTwin = (order: Order | undefined): boolean => [...twins.byOriginal.values()].some((twin) => twin === order);
+  await trial.controlled(violation, isTwin, () => control(trial, violation, twins));
+  /** The next cases may need the funds. */
+  for (const twin of twins.byOriginal.values())
+    if (twin.phase === 'held') await answered(trial, 'release', twin).catch(() => {});
+}

@@ -1,0 +1,161 @@
+/** One call that is held at one pause point, and meets one row of the table there. */
+
+import { catchUp } from '../../../io/clock.ts';
+import { type HookName, hookFor } from '../../../kit/sink/hooks.ts';
+import type { Pause, PausePoints, Point } from '../pause-points/pause-points.ts';
+import type { Answered, Call, Order } from '../trial/history.ts';
+import { withNames } from '../trial/narration.ts';
+import { ended } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { CONNECTION_CUT, type Interruption } from './table.ts';
+
+export interface Place {
+  readonly source: PausePoints;
+  readonly point: Point;
+}
+
+/** How a case wants the calls of an attempt to be made and checked. */
+export interface Handling {
+  /** Whose responses are checked against the books. The default is `all calls`. The case deals with the other responses itself. */
+  readonly checks?: 'all calls' | 'the paused call' | 'no call';
+  /** Makes a further order of the same account, which is ready for a call of this hook. */
+  otherOrder?(hook: HookName): Promise<Order>;
+  onPause?(): void;
+  onRivalResponse?(rival: Answered): Promise<void>;
+}
+
+export interface Attempt {
+  readonly called: Answered;
+  /** The concurrent calls. They were not made if the call has ended before its pause point. */
+  readonly plannedRivals: readonly Call[];
+  readonly rivals: readonly Answered[];
+  /** The call that has written last, and so could overwrite the others. */
+  readonly lastWriter: Call;
+  /** Absent, like `pause`, if nothing has interrupted the call. */
+  readonly row?: Interruption;
+  readonly pause?: Pause;
+}
+
+/** `send` makes the calls, and resolves with their responses in the same order. */
+export async function checked(
+  trial: HooksTrial,
+  { checks = 'all calls' }: Handling,
+  calls: readonly Call[],
+  send: () => Promise<readonly Answered[]>,
+): Promise<void> {
+  await trial.driver.prepare();
+  if (checks === 'no call') return void (await send());
+  const count = checks === 'all calls' ? calls.length : 1;
+  await trial.together(calls.slice(0, count), async () => (await send()).slice(0, count));
+}
+
+async function rivalsOf(
+  trial: HooksTrial,
+  [hook, order]: Call,
+  row: Interruption,
+  handling: Handling,
+): Promise<readonly Call[]> {
+  const usualOtherOrder = async (next: HookName): Promise<Order> => {
+    const other = trial.driver.order({ act: order.call.act });
+    if (next !== 'reserve' && trial.canReserve) await trial.finish('reserve', other);
+    return other;
+  };
+  const { otherOrder = usualOtherOrder } = handling;
+  /** With a ledger, the order gets its act only now. */
+  await trial.driver.prepare();
+  return row.rivals?.({ trial, hook, order, forOtherOrder: async (next) => [next, await otherOrder(next)] }) ?? [];
+}
+
+/** The paused call goes on once its rivals have ended, or wait for it. */
+async function race(
+  { driver }: HooksTrial,
+  call: Call,
+  pause: Pause,
+  planned: readonly Call[],
+  handling: Handling,
+): Promise<Pick<Attempt, 'rivals' | 'lastWriter'>> {
+  const ask = async (rival: Call): Promise<Answered> => {
+    const answered = await driver.ask(...rival);
+    await handling.onRivalResponse?.(answered);
+    return answered;
+  };
+  let haveRivalsEnded = false;
+  const racing = Promise.all(planned.map(ask)).finally(() => {
+    haveRivalsEnded = true;
+  });
+  const resumed = pause
+    .untilOthersWait(() => haveRivalsEnded)
+    .finally(() => pause.resume())
+    .then((): Call => (haveRivalsEnded ? call : (planned[0] ?? call)));
+  const [rivals, lastWriter] = await Promise.all([racing, resumed]);
+  return { rivals, lastWriter };
+}
+
+async function kill({ driver }: HooksTrial, pause: Pause): Promise<void> {
+  /** The call must have left before the kill, and the `close` of a function must have begun before its driver sees the cut. */
+  await catchUp();
+  await driver
+    .kill()
+    .then(catchUp)
+    .finally(() => pause.resume({ fault: CONNECTION_CUT.fault, faultOfRetries: CONNECTION_CUT.fault }));
+}
+
+export async function interrupt(
+  trial: HooksTrial,
+  call: Call,
+  { source, point }: Place,
+  row: Interruption,
+  handling: Handling,
+): Promise<Attempt> {
+  const { driver } = trial;
+  const [hook, order] = call;
+  const plannedRivals = await rivalsOf(trial, call, row, handling);
+
+  function announce(pause: Pause): void {
+    const text = `${hookFor(hook, order.call).toLowerCase()}(${order.name}) ${pause.text}, and ${row.text}`;
+    driver.note('fault', text);
+    for (const [, each] of [call, ...plannedRivals]) each.stop = withNames(driver.history, text);
+  }
+
+  async function applyRow(pause: Pause, open: Promise<Answered>): Promise<Partial<Attempt>> {
+    /** The provider's server reports a fault together with its request. */
+    const isReportedByProvider = source.kind === 'request' && row.fault !== undefined;
+    if (!isReportedByProvider) announce(pause);
+    if (plannedRivals.length > 0) {
+      const resume = (): void => {
+        if (source.kind !== 'moment') driver.note('fault', 'the call that was stopped goes on');
+        pause.resume();
+      };
+      const raced = await race(trial, call, { ...pause, resume }, plannedRivals, handling);
+      driver.accounts?.suspect(...raced.lastWriter);
+      return raced;
+    }
+    driver.noteLostConnection();
+    if (row.fault === undefined) await kill(trial, pause);
+    else pause.resume(row);
+    if (!isReportedByProvider) {
+      driver.accounts?.suspect(hook, order);
+      Object.assign(await open, { storeFault: row.fault });
+    }
+    return {};
+  }
+
+  let attempt: Attempt | undefined;
+  await checked(trial, handling, [call, ...plannedRivals], async () => {
+    const open = driver.ask(hook, order);
+    /** A moment of time does not wait for the call, whose failure is awaited only below. */
+    open.catch(() => {});
+    const pause = await source.pause(point, open);
+    if (pause !== undefined) handling.onPause?.();
+    const outcome = pause && { row, pause, ...(await applyRow(pause, open)) };
+    attempt = { called: await open, plannedRivals, rivals: [], lastWriter: call, ...outcome };
+    return [attempt.called, ...attempt.rivals];
+  });
+  return attempt as Attempt;
+}
+
+/** Takes the orders that were made for the rivals of an attempt to an end. */
+export async function endOtherOrders(trial: HooksTrial, { called, plannedRivals }: Attempt): Promise<void> {
+  for (const [hook, order] of plannedRivals)
+    if (order !== called.order) await ended(trial, order, hook === 'post' ? 'post' : 'release');
+}

@@ -1,0 +1,271 @@
+/**
+ * Everything that can happen to a call while it is held at a pause point: a concurrent call, a kill, a lost request, a lost reply or an
+ * error. A case selects rows of this table, and `loop.ts` tries each row at each point. Saved schedules have the names of the rows, so
+ * the names are permanent.
+ */
+import { allowed } from '../../../effects/file/spec.ts';
+import { CALL_FAULTS, type CallFaultName } from '../../../harness/search/faults.ts';
+import type { HookName, Hooks } from '../../../kit/sink/hooks.ts';
+import { competitorOf, takingHook } from '../money/competitor.ts';
+import { type Fate, IN_STORES, type PausePoints, POINT_KINDS, type PointKind } from '../pause-points/pause-points.ts';
+import { type Call, type Fault, type InterruptionKind, kindOfFault, type Order } from '../trial/history.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+
+/** What a row gets in order to prepare its concurrent calls. */
+export interface PausedCall {
+  readonly trial: HooksTrial;
+  readonly hook: HookName;
+  readonly order: Order;
+  /** A call of this hook for a new order of the same account. */
+  forOtherOrder(hook: HookName): Promise<Call>;
+}
+
+export interface Interruption extends Fate {
+  readonly name: string;
+  readonly kind: InterruptionKind;
+  /** Continues "the call is stopped, and". */
+  readonly text: string;
+  /** The hooks whose calls can meet the interruption. */
+  readonly hooks: readonly (keyof Hooks)[];
+  /** The kinds of pause points at which it can happen. */
+  readonly at: readonly PointKind[];
+  /** Without this, the row is tried before every step. */
+  readonly before?: 'each write' | 'the first write';
+  /** The row is tried only at the points where the hooks have retried by themselves after this earlier row. */
+  readonly afterRetryOf?: Interruption;
+  /** Prepares the concurrent calls, which are the *rivals* of the paused call. */
+  rivals?(paused: PausedCall): Promise<readonly Call[]>;
+  applies?(trial: HooksTrial, paused: keyof Hooks): boolean;
+}
+
+const WRITES = ['reserve', 'post', 'release', 'reverse'] as const;
+const ALL_HOOKS = [...WRITES, 'lookUp'] as const;
+
+// Concurrent calls
+
+type RivalRow = Pick<Interruption, 'name' | 'text'> & Partial<Interruption>;
+const rival = (row: RivalRow): Interruption => ({ kind: 'concurrent call', hooks: WRITES, at: POINT_KINDS, ...row });
+
+export const COPY = rival({
+  name: 'rival-copy',
+  text: 'a copy of the call runs meanwhile',
+  rivals: async ({ hook, order }) => [[hook, order]],
+});
+
+export const OTHER_ORDERS: readonly Interruption[] = (['reserve', 'post', 'release'] as const).map((hook) =>
+  rival({
+    name: `rival-${hook}`,
+    text: `a ${hook} for another order of its account runs meanwhile`,
+    /** Only balances show what two different hooks do to each other. */
+    applies: (trial, paused) => paused === hook || (trial.canReserve && trial.seesBalances),
+    rivals: async ({ forOtherOrder }) => [await forOtherOrder(hook)],
+  }),
+);
+
+export const OVERTAKING_RELEASE = rival({
+  name: 'rival-overtaking',
+  text: 'the release of its key runs meanwhile',
+  hooks: ['reserve'],
+  rivals: async ({ order }) => [['release', order]],
+});
+
+export const LATE_RESERVE = rival({
+  name: 'rival-late-reserve',
+  text: 'a late reserve for its key runs meanwhile',
+  hooks: ['post', 'release'],
+  applies: ({ canReserve }) => canReserve,
+  rivals: async ({ order }) => [['reserve', order]],
+});
+
+export const LOOKUP = rival({
+  name: 'rival-lookup',
+  text: 'a lookup of its key runs meanwhile',
+  hooks: ['post'],
+  rivals: async ({ order }) => [['lookUp', order]],
+});
+
+export const LAST_FUNDS = rival({
+  name: 'rival-last-funds',
+  text: 'another order competes for the last funds meanwhile',
+  hooks: ['reserve', 'post'],
+  applies: ({ driver }, paused) => driver.accounts !== undefined && paused === takingHook(driver),
+  rivals: async ({ trial, hook, order }) => [[hook, competitorOf(trial.driver, order)]],
+});
+
+/**
+ * The next rows let calls pile up behind the paused call. Hooks with one thread are paused as a whole, and then find all those calls
+ * waiting at once, however slowly the calls were sent.
+ */
+const CROWD = 4;
+
+export const CROWDS: readonly Interruption[] = [
+  rival({
+    name: 'crowd-of-copies',
+    text: `${CROWD} copies of the same call for another order of its account run meanwhile`,
+    before: 'the first write',
+    rivals: async ({ hook, forOtherOrder }) => new Array<Call>(CROWD).fill(await forOtherOrder(hook)),
+  }),
+  rival({
+    name: 'crowd-of-orders',
+    text: `the same call for ${CROWD} other orders of its account runs meanwhile`,
+    before: 'the first write',
+    async rivals({ hook, forOtherOrder }) {
+      const calls: Call[] = [];
+      while (calls.length < CROWD) calls.push(await forOtherOrder(hook));
+      return calls;
+    },
+  }),
+];
+
+const pair = (first: HookName, second: HookName): Interruption =>
+  rival({
+    name: `${first}-with-${second}`,
+    text: `the ${first} and the ${second} of another key run meanwhile`,
+    hooks: ['reserve'],
+    before: 'the first write',
+    /** The provider's records need to know whose request each is, and requests need not name their key. */
+    applies: ({ driver }) => !driver.hasProviderRecords,
+    async rivals({ trial }) {
+      const order = trial.driver.order({});
+      return [first, second].map((hook) => [hook, order]);
+    },
+  });
+
+export const RESERVE_WITH_RELEASE: readonly Interruption[] = [pair('reserve', 'release'), pair('release', 'reserve')];
+
+// A kill. At a request, `kill-before` and `kill-after` below take its place.
+
+export const KILL: Interruption = {
+  name: 'kill',
+  kind: 'kill',
+  text: 'the hooks are killed',
+  hooks: WRITES,
+  at: [...IN_STORES, 'file write', 'moment'],
+  before: 'each write',
+};
+
+// Lost requests, lost replies and errors in a store
+
+export interface FaultRow extends Interruption {
+  readonly fault: Fault;
+}
+
+function faultRow(name: string, at: readonly PointKind[], fault: Fault): FaultRow {
+  return { name, kind: kindOfFault(fault), text: fault.text, hooks: ALL_HOOKS, at, fault };
+}
+
+/** Drivers and HTTP clients hide a single fault by retrying, so their retries meet a fault too. */
+const alsoAtRetries = (first: FaultRow, then: FaultRow = first): FaultRow => ({
+  ...first,
+  name: `${first.name}, then ${then.name}`,
+  text: `${first.text}, and its retries fail too`,
+  faultOfRetries: then.fault,
+  afterRetryOf: first,
+  applies: (...call) => [first, then].every((row) => row.applies?.(...call) !== false),
+});
+
+export const STATEMENT_ERROR = faultRow('statement-error', ['statement'], {
+  effect: 'never',
+  reply: 'conflict',
+  text: 'the database responds with an error',
+});
+
+const LOCK_TIMEOUT = faultRow('lock-timeout', ['statement'], {
+  effect: 'never',
+  reply: 'lock timeout',
+  text: 'the database responds with an error, such as a lock timeout that leaves the transaction open',
+});
+
+export const CONNECTION_CUT = faultRow('connection-cut', IN_STORES, {
+  effect: 'never',
+  reply: 'none',
+  text: 'its connection is cut',
+});
+
+const STORE_REPLY_LOST = faultRow('statement-reply-lost', IN_STORES, {
+  effect: 'now',
+  reply: 'none',
+  text: 'the store carries that out, but its reply is lost',
+});
+
+export const STORE_FAULTS: readonly Interruption[] = [
+  STATEMENT_ERROR,
+  { ...LOCK_TIMEOUT, hooks: WRITES },
+  CONNECTION_CUT,
+  STORE_REPLY_LOST,
+  { ...alsoAtRetries(CONNECTION_CUT), name: 'connections-cut', at: ['store write'] },
+  { ...alsoAtRetries(STORE_REPLY_LOST), name: 'replies-lost', at: ['store write'] },
+];
+
+// Lost requests, lost replies, errors and kills at a request to the provider
+
+/** `without` of an effects file leaves the row out by this name. */
+export const atRequest = (name: CallFaultName, instead: Partial<Fault> = {}): FaultRow => ({
+  ...faultRow(name, ['request'], { ...CALL_FAULTS[name], ...instead }),
+  applies: ({ source: { file } }) => file === undefined || allowed([name], file.spec, file.provided).length > 0,
+});
+
+export const REPLY_LOST = atRequest('reply-lost');
+export const REQUEST_LOST = atRequest('request-lost');
+export const UNAVAILABLE = atRequest('error-before');
+export const LATE_REQUEST = atRequest('late');
+const ERROR_AFTER_EFFECT = atRequest('error-after');
+const THROTTLED = atRequest('throttled');
+
+/** The faults that a generated schedule can have at a request. */
+export const SCHEDULED_REQUEST_FAULTS: readonly FaultRow[] = [
+  REPLY_LOST,
+  REQUEST_LOST,
+  ERROR_AFTER_EFFECT,
+  UNAVAILABLE,
+  atRequest('gateway-timeout'),
+  LATE_REQUEST,
+  THROTTLED,
+  atRequest('reply-cut'),
+  atRequest('kill-after'),
+];
+
+export const REQUEST_FAULTS: readonly Interruption[] = [
+  ...SCHEDULED_REQUEST_FAULTS,
+  atRequest('kill-before'),
+  atRequest('error-after', { reply: 502, text: 'the reply was 502' }),
+  atRequest('error-before', { reply: 500, text: 'the reply was 500' }),
+  atRequest('error-before', { reply: 401, text: 'the reply was 401' }),
+  atRequest('late', { reply: 504, text: 'the reply was 504, and the request is still on its way' }),
+  ...[REPLY_LOST, REQUEST_LOST, ERROR_AFTER_EFFECT, UNAVAILABLE].map((row) => alsoAtRetries(row)),
+  /** A definite "not now" for a retry says nothing about the try before it. */
+  ...[REPLY_LOST, ERROR_AFTER_EFFECT].flatMap((row) => [
+    alsoAtRetries(row, THROTTLED),
+    alsoAtRetries(row, UNAVAILABLE),
+  ]),
+];
+
+/** A silence takes seconds, so it has cases of its own. */
+export const SILENCE = atRequest('late', {
+  reply: 'silence',
+  text: 'no reply comes, and the request is still on its way',
+});
+
+/** The rows that a schedule from fast-check can have in a store. */
+export const SCHEDULED_IN_STORES: readonly Interruption[] = [
+  COPY,
+  ...OTHER_ORDERS,
+  OVERTAKING_RELEASE,
+  LATE_RESERVE,
+  { ...LAST_FUNDS, hooks: ['reserve'] },
+  ...STORE_FAULTS,
+];
+
+/** The rows that a call of this hook can meet in this trial. */
+export function applicable<Row extends Interruption>(
+  rows: readonly Row[],
+  trial: HooksTrial,
+  hook: keyof Hooks,
+): readonly Row[] {
+  return rows
+    .filter(({ hooks, applies }) => hooks.includes(hook) && applies?.(trial, hook) !== false)
+    .filter(({ kind }) => kind !== 'kill' || trial.canKill);
+}
+
+export const canHappenAt = ({ at, fault }: Interruption, source: PausePoints): boolean =>
+  at.includes(source.kind) && (fault === undefined || source.canHave?.(fault) !== false);

@@ -1,0 +1,41 @@
+/** The part that all relays share: each step of the hooks passes a barrier, which lists the steps and can hold one of them. */
+import type { Fate, Point, Step } from './pause-points.ts';
+
+export interface HeldStep<Passing> {
+  readonly step: Passing;
+  resume(fate?: Fate): void;
+}
+
+export class Barrier<Passing extends Step = Step> {
+  private readonly listeners = new Set<(step: Passing) => void>();
+  private hold: ((step: Passing) => Promise<Fate | undefined> | undefined) | undefined;
+
+  /** A relay calls this before it passes a step on. If the step is held, the result resolves with the step's fate. */
+  pass(step: Passing): Promise<Fate | undefined> | undefined {
+    for (const listener of this.listeners) listener(step);
+    return this.hold?.(step);
+  }
+
+  /** The steps that pass while the work runs. The work sees that list grow. */
+  async stepsDuring(work: (steps: readonly Passing[]) => Promise<unknown>): Promise<readonly Passing[]> {
+    const steps: Passing[] = [];
+    const listener = (step: Passing): void => void steps.push(step);
+    this.listeners.add(listener);
+    await work(steps).finally(() => this.listeners.delete(listener));
+    return steps;
+  }
+
+  /** Holds the step at the point, counted from now on. Undefined if the work ends before that step. */
+  holdAt({ nth, label }: Point, work: Promise<unknown>): Promise<HeldStep<Passing> | undefined> {
+    let count = 0;
+    const held = new Promise<HeldStep<Passing>>((announce) => {
+      this.hold = (step) => {
+        const isCounted = label === undefined || label === step.label;
+        return isCounted && ++count === nth ? new Promise((resume) => announce({ step, resume })) : undefined;
+      };
+    });
+    return Promise.race([held, work.then(() => undefined)]).finally(() => {
+      this.hold = undefined;
+    });
+  }
+}

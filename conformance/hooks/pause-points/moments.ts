@@ -1,0 +1,19 @@
+/** Moments of time as pause points. Nothing holds the call there, so a short window is hit only by luck. */
+import { breathe, sleep } from '../../../io/clock.ts';
+import type { PausePoints, Step } from './pause-points.ts';
+
+/** The usual time of a call is divided into so many equal parts. */
+const COUNT = 12;
+const STEPS: readonly Step[] = Array.from({ length: COUNT }, () => ({ isWrite: true, continuesWrite: false }));
+
+export const MOMENTS: PausePoints = {
+  kind: 'moment',
+  stepsOf: (call) => call.then(() => STEPS),
+  async pause({ nth, usualMs }) {
+    const ms = Math.floor((usualMs * (nth - 1)) / COUNT);
+    /** No timer is fine enough for a very short call, so its later moments come after one turn of the event loop. */
+    if (ms > 0) await sleep(ms);
+    else if (nth > COUNT / 2) await breathe();
+    return { text: 'is under way', untilOthersWait: async () => {}, resume: () => {} };
+  },
+};

@@ -1,0 +1,58 @@
+/**
+ * A *pause point* is a place inside a call of a hook at which the harness can hold that call: a request to a service or its reply, a
+ * statement, a write to another store or to a file, or, as the last resort, a moment of time. Each kind implements `PausePoints`.
+ */
+import type { Fault } from '../trial/history.ts';
+
+export const POINT_KINDS = ['request', 'reply', 'statement', 'store write', 'file write', 'moment'] as const;
+export type PointKind = (typeof POINT_KINDS)[number];
+
+/** A `statement` goes to PostgreSQL or MySQL. A `store write` goes to a store whose protocol the harness does not read. */
+export const IN_STORES: readonly PointKind[] = ['statement', 'store write'];
+export const OUTSIDE_STORES: readonly PointKind[] = POINT_KINDS.filter((kind) => !IN_STORES.includes(kind));
+
+/** Something that a call does, such as sending one statement. */
+export interface Step {
+  /** The same step has the same label in another call. Steps that can only be counted have no label. */
+  readonly label?: string | undefined;
+  /** Whether the step may change the books. A commit does. */
+  readonly isWrite: boolean;
+  /** The step only continues the write before it, as a further write to one file or in one transaction does. */
+  readonly continuesWrite: boolean;
+}
+
+/** The place before the `nth` step of a call, counted from 1. With a `label`, only the steps with that label are counted. */
+export interface Point {
+  readonly nth: number;
+  readonly label?: string | undefined;
+  /** How long the call takes when nothing interrupts it. */
+  readonly usualMs: number;
+}
+
+/** What happens to a step, and to the hooks' own retries of that step. */
+export interface Fate {
+  readonly fault?: Fault | undefined;
+  readonly faultOfRetries?: Fault | undefined;
+}
+
+/** A call that is being held at a point. */
+export interface Pause {
+  /** Continues the name of the call in a report: `is stopped before "COMMIT"`. */
+  readonly text: string;
+  /** Resolves once the other open calls are blocked, or once `haveEnded` says so. */
+  untilOthersWait(haveEnded: () => boolean): Promise<void>;
+  /** Lets the call go on. Without a fault, the step takes place as usual. */
+  resume(fate?: Fate): void;
+  /** Whether the hooks may have sent the step again by themselves. It is asked once the call has ended. */
+  wasRetried?(): boolean;
+}
+
+export interface PausePoints {
+  readonly kind: PointKind;
+  /** The steps of a call that has just begun. */
+  stepsOf(call: Promise<unknown>): Promise<readonly Step[]>;
+  /** Holds a call that has just begun. Undefined if the call ends before the point. */
+  pause(point: Point, call: Promise<unknown>): Promise<Pause | undefined>;
+  /** False for a fault that cannot happen here, although it can at other points of this kind. */
+  canHave?(fault: Fault): boolean;
+}

@@ -1,0 +1,144 @@
+/** The vendor's own HTTP service as the provider. It runs already, or the harness starts it. Nothing is known of its routes. */
+import { forwarded } from '../../../effects/provider/upstream.ts';
+import { isListening, remoteHostOf, type TcpAddress } from '../../../io/address.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import { freePort } from '../../../io/free-port.ts';
+import type { Launch } from '../../../io/launch/process.ts';
+import { clearTimeout, setTimeout } from '../../../io/timers.ts';
+import { Program } from '../../../kit/hooks/program.ts';
+import type { Books } from './books.ts';
+
+export interface VendorService {
+  /** For the test's own functions and commands. No fault is injected there. */
+  readonly directUrl: string;
+  /** The harness has started the service, so the service has the clock of the case. */
+  readonly isStarted: boolean;
+  close?(): Promise<void>;
+}
+
+export interface ServiceRequest {
+  /** How a command of the service is started on this port, with the direct URLs of the stores and the clock of the case. */
+  launchOf(command: string, port: number): Launch;
+  readonly skipsTime: boolean;
+}
+
+export interface ServiceSource extends Pick<VendorService, 'isStarted'> {
+  /** Cases that may share the service's books take turns under this name whenever one of them skips time. */
+  readonly turnName: string;
+  /** The host of a service that is not on this machine. */
+  readonly remoteHost?: string | undefined;
+  open(request: ServiceRequest): Promise<VendorService>;
+}
+
+const CONNECT_MS = 10_000;
+const HOW_TO_LISTEN = 'it must serve HTTP on 127.0.0.1, at the port in the variable PORT';
+/** The next test or schedule usually begins within so long, and then needs no new start. */
+const LINGER_MS = 300;
+
+function addressOf({ protocol, hostname, port }: URL): TcpAddress {
+  return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) || (protocol === 'https:' ? 443 : 80) };
+}
+
+export function runningService(directUrl: string): ServiceSource {
+  const url = new URL(directUrl);
+  const address = addressOf(url);
+  const remoteHost = remoteHostOf(address);
+  return {
+    isStarted: false,
+    remoteHost,
+    turnName: `${remoteHost ?? 'localhost'}:${address.port}`,
+    async open() {
+      if (await isListening(address, CONNECT_MS)) return { directUrl, isStarted: false };
+      throw new CouldNotRun('adapter', `the service at ${url.origin} cannot be reached: start it, or correct its URL`);
+    },
+  };
+}
+
+const urlOnceStarted = (program: Program): Promise<string> =>
+  program.url().catch((error: Error) => {
+    throw new CouldNotRun('adapter', `the service did not start: ${error.message}`);
+  });
+
+/** The service of an effects file, which gets the folder and the stores of its case. */
+export const serviceForEachCase = (command: string, fixedPort: number | undefined): ServiceSource => ({
+  isStarted: true,
+  turnName: command,
+  async open({ launchOf }) {
+    const program = new Program((port) => launchOf(command, port), fixedPort, HOW_TO_LISTEN);
+    return { directUrl: await urlOnceStarted(program), isStarted: true, close: () => program.kill() };
+  },
+});
+
+/** One process serves all cases that would start it in the same way. Its port stays the same, so that a ledger may keep its client. */
+class SharedService {
+  private readonly port = freePort();
+  private running: { readonly program: Program; readonly launch: string } | undefined;
+  private stopping: Promise<unknown> | undefined;
+  private users = 0;
+  private linger: NodeJS.Timeout | undefined;
+
+  async open(command: string, { launchOf, skipsTime }: ServiceRequest): Promise<VendorService> {
+    const port = await this.port;
+    const launch = launchOf(command, port);
+    const description = JSON.stringify([launch.env, process.cwd()]);
+    clearTimeout(this.linger);
+    if (this.users++ === 0 && this.running?.launch !== description) this.stop();
+    await this.stopping;
+    this.running ??= { program: new Program(() => launch, port, HOW_TO_LISTEN), launch: description };
+    const close = async (): Promise<void> => {
+      if (--this.users > 0) return;
+      /** The clock of the case ends with the case. */
+      if (skipsTime) this.stop();
+      else this.linger = setTimeout(() => this.stop(), LINGER_MS);
+      await this.stopping;
+    };
+    const directUrl = await urlOnceStarted(this.running.program).catch((error: unknown) =>
+      close().then(() => Promise.reject(error)),
+    );
+    return { directUrl, isStarted: true, close };
+  }
+
+  private stop(): void {
+    this.stopping = this.running?.program.kill() ?? this.stopping;
+    this.running = undefined;
+  }
+}
+
+const sharedServices = new Map<string, SharedService>();
+
+/** The service of the option `provider: { run }`. */
+export const sharedService = (command: string): ServiceSource => ({
+  isStarted: true,
+  turnName: `${command} in ${process.cwd()}`,
+  open(request) {
+    const service = sharedServices.get(command) ?? new SharedService();
+    sharedServices.set(command, service);
+    return service.open(command, request);
+  },
+});
+
+/** The URL of the service with the relay in the place of its scheme, host and port. Its login and its path stay as they were written. */
+export const throughRelay = (directUrl: string, relayUrl: string): string =>
+  directUrl.replace(/^https?:\/\/([^/?#]*@)?[^/?#]*/i, (_, login = '') => `http://${login}${new URL(relayUrl).host}`);
+
+/** Passes each request on. The service keeps its own books, so there are no records here. */
+export function forwardingTo({ directUrl }: VendorService, signal: AbortSignal): Books {
+  const { origin, pathname } = new URL(directUrl);
+  const prefix = pathname.replace(/\/$/, '');
+  return {
+    entries: [],
+    hasHolds: false,
+    compared: [],
+    async carryOut({ raw }) {
+      const reply = await forwarded(origin, raw, signal);
+      const { location } = reply.headers;
+      if (location?.startsWith(`${origin}/`) !== true) return reply;
+      /** A client that follows the header must not leave the relay. */
+      const relayed = `http://${raw.headers.host}${location.slice(origin.length)}`;
+      return { ...reply, headers: { ...reply.headers, location: relayed } };
+    },
+    /** The prefix and the query may hold a credential. */
+    shownUrl: ({ path }) => (path.startsWith(prefix) ? path.slice(prefix.length) : path) || '/',
+    passDay: () => {},
+  };
+}

@@ -1,0 +1,121 @@
+/** A store whose protocol the harness does not read, such as Redis or MongoDB. Each write of the client is a pause point. */
+import type { Followers } from '../../../../effects/clock/followers.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { LOOK_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
+import type { Fate, Pause, Point, Step } from '../../pause-points/pause-points.ts';
+import type { Store, StoreUser } from '../store.ts';
+import type { WriteRelay } from './write-relay.ts';
+
+export interface RelayedStore {
+  readonly relay: WriteRelay;
+  readonly directUrl: string;
+  readonly followers?: Followers | undefined;
+  /** Only of a server that was started for one case. */
+  close?(): Promise<void>;
+}
+
+/** That is more than the drivers of MongoDB make. A driver that never gives up gets through afterwards. */
+const MOST_FAULTY_RETRIES = 2;
+
+const BYPASSED =
+  'no write of the hooks has passed the relay to their store, so no race or fault was tried there. Connect inside createHooks, as in `createHooks = ({ databaseUrl }) => { const client = new Client(databaseUrl); … }`. A module or a command also gets that URL in DATABASE_URL, or in the variable that its file names';
+
+/** The URL with the relay in the place of its host and port. `localhost` stays, since a certificate may be made out to that name. */
+function throughRelay(url: string, port: number): string {
+  const relayed = new URL(url);
+  if (relayed.hostname !== 'localhost') relayed.hostname = '127.0.0.1';
+  relayed.port = String(port);
+  return relayed.href;
+}
+
+export class OpaqueStore implements Store {
+  readonly kind = 'store write';
+  readonly ifClockStands =
+    "expiry by the store's own clock, such as a TTL: that clock stood still. It moves only in a server that the test starts, as with `database: { kind: 'redis' }`";
+  readonly url: string;
+  readonly directUrl: string;
+  readonly followers: Followers | undefined;
+  private readonly relayed: RelayedStore;
+  private readonly relay: WriteRelay;
+  private readonly user: StoreUser;
+
+  constructor(relayed: RelayedStore, user: StoreUser) {
+    this.relayed = relayed;
+    this.relay = relayed.relay;
+    this.user = user;
+    this.directUrl = relayed.directUrl;
+    this.followers = relayed.followers;
+    this.url = throughRelay(relayed.directUrl, relayed.relay.port);
+    this.relay.beginCase(() => user.namesOfOrders());
+  }
+
+  get ifBypassed(): string {
+    const discovery = this.url.startsWith('mongodb')
+      ? "MongoDB's drivers leave the relay unless the URL has `directConnection=true`"
+      : "Switch off the driver's discovery of other nodes, as of a cluster or by a sentinel";
+    return `${BYPASSED}. ${discovery}`;
+  }
+
+  get problem(): CouldNotRun | undefined {
+    return this.relay.isDown ? unreachable(this.directUrl) : undefined;
+  }
+
+  get traffic(): number {
+    return this.relay.traffic;
+  }
+
+  get isAwaitingReply(): boolean {
+    return this.relay.isAwaitingReply;
+  }
+
+  stepsOf(call: Promise<unknown>): Promise<readonly Step[]> {
+    return this.relay.barrier.stepsDuring(() => this.withLaterWrites(call));
+  }
+
+  async pause(point: Point, call: Promise<unknown>): Promise<Pause | undefined> {
+    const { relay, user } = this;
+    const held = await relay.barrier.holdAt(point, this.withLaterWrites(call));
+    if (held === undefined) return undefined;
+    const line = user.lineOfLastWrite(held.step.port);
+    let retries = 0;
+    const watchRetries = ({ faultOfRetries }: Fate): void => {
+      /** A write of the same length is taken for the driver's own retry. */
+      relay.faultFor = ({ length }) =>
+        length === held.step.length && ++retries <= MOST_FAULTY_RETRIES ? faultOfRetries : undefined;
+      const stopWatching = (): void => {
+        relay.faultFor = undefined;
+      };
+      call.then(stopWatching, stopWatching);
+    };
+    return {
+      text: `is stopped before its write ${point.nth} to the store${line === undefined ? '' : ` (${line})`}`,
+      async untilOthersWait(haveEnded) {
+        await untilQuiet(relay, quietTimeFor(point.usualMs), user.watchProcesses(), haveEnded);
+      },
+      resume(fate) {
+        if (fate?.fault !== undefined) {
+          user.beforeFault();
+          watchRetries(fate);
+        }
+        held.resume(fate);
+      },
+      wasRetried: () => retries > 0,
+    };
+  }
+
+  untilJobEnds(deadline: number): Promise<boolean> {
+    return untilJobEnds(this.relay, deadline);
+  }
+
+  async close(): Promise<void> {
+    await this.relayed.close?.();
+  }
+
+  /** A write that is not awaited comes after the response. */
+  private withLaterWrites(call: Promise<unknown>): Promise<unknown> {
+    return call.then(() => untilQuiet(this.relay, LOOK_MS));
+  }
+}
+
+export const unreachable = (url: string): CouldNotRun =>
+  new CouldNotRun('adapter', `the store at ${new URL(url).host} cannot be reached: start it, or correct its URL`);

@@ -1,0 +1,90 @@
+/**
+ * Where a store without a reader comes from: the vendor's own server, or a Redis that the harness starts. With the option `database`,
+ * the relay lives as long as this process, so that a client which outlives a case or a schedule stays usable.
+ */
+import { startRedis } from '../../../../effects/database/redis-server.ts';
+import type { StartedDatabase } from '../../../../harness/hooks-options.ts';
+import { isListening, remoteHostOf, type TcpAddress } from '../../../../io/address.ts';
+import { freePort } from '../../../../io/free-port.ts';
+import type { Process } from '../../../../io/launch/process.ts';
+import { realProcess } from '../../../../io/real-process.ts';
+import { ServerSite } from '../server-site.ts';
+import { refuseTooManySetups, runSetup } from '../setup.ts';
+import { remembered, type StoreSource } from '../store.ts';
+import { OpaqueStore, type RelayedStore, unreachable } from './opaque-store.ts';
+import { WriteRelay } from './write-relay.ts';
+
+const CONNECT_MS = 10_000;
+
+const relaysToVendors = new Map<string, Promise<WriteRelay>>();
+
+/** The harness only passes writes on. It flushes, configures and kills nothing there. */
+export function onVendorsStore(directUrl: string, address: TcpAddress): StoreSource {
+  const remoteHost = remoteHostOf(address);
+  return {
+    isShared: true,
+    remoteHost,
+    turnName: `${remoteHost ?? 'localhost'}:${address.port}`,
+    async open({ user }) {
+      if (!(await isListening(address, CONNECT_MS))) throw unreachable(directUrl);
+      const relay = await remembered(relaysToVendors, directUrl, () => WriteRelay.to(address));
+      return new OpaqueStore({ relay, directUrl }, user);
+    },
+  };
+}
+
+async function redisAt(site: ServerSite, processes: Process[], password = ''): Promise<RelayedStore> {
+  const address = { host: '127.0.0.1', port: await freePort() };
+  const settings = ['--bind', address.host, '--port', String(address.port)];
+  await startRedis(site.folder, { password, settings, processes, clock: site.clockVariables });
+  const login = password === '' ? '' : `default:${encodeURIComponent(password)}@`;
+  const directUrl = `redis://${login}${address.host}:${address.port}`;
+  return { relay: await WriteRelay.to(address), directUrl, followers: site.followers };
+}
+
+/** The Redis of an effects file. */
+export function redisForEachCase(password: string | undefined): StoreSource {
+  let commonSite: ServerSite | undefined;
+  return {
+    isShared: false,
+    async open({ user, siteWithClock }) {
+      commonSite ??= new ServerSite({ hasClock: false });
+      const processes: Process[] = [];
+      const redis = await redisAt(siteWithClock?.() ?? commonSite, processes, password);
+      const close = async (): Promise<void> => {
+        redis.relay.close();
+        for (const each of processes) await each.kill();
+      };
+      return new OpaqueStore({ ...redis, close }, user);
+    },
+    end: async () => commonSite?.end(),
+  };
+}
+
+const redisBySetup = new Map<StartedDatabase['setup'], Promise<RelayedStore>>();
+
+async function startRedisOfTests(setup: StartedDatabase['setup']): Promise<RelayedStore> {
+  refuseTooManySetups(redisBySetup.size);
+  const site = new ServerSite({ hasClock: true });
+  const processes: Process[] = [];
+  try {
+    const redis = await redisAt(site, processes);
+    await runSetup(setup, redis.directUrl);
+    for (const each of processes) {
+      each.detach();
+      realProcess.once('exit', () => each.exit ?? each.signal('SIGKILL'));
+    }
+    return redis;
+  } catch (error) {
+    site.end();
+    throw error;
+  }
+}
+
+/** The Redis of the option `database`. It does not keep this process alive, and stops when the process exits. */
+export const onStartedRedis = ({ setup }: StartedDatabase): StoreSource => ({
+  isShared: true,
+  turnName: `the Redis of process ${process.pid}`,
+  open: async ({ user }) =>
+    new OpaqueStore(await remembered(redisBySetup, setup, () => startRedisOfTests(setup)), user),
+});

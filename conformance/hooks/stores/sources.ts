@@ -1,0 +1,63 @@
+/** Chooses the source of each store, from the option `database` or from the services of an effects file. */
+import { type InstalledService, isDatabase } from '../../../effects/file/spec.ts';
+import type { StartedDatabase } from '../../../harness/hooks-options.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { onStartedRedis, onVendorsStore, redisForEachCase } from './opaque/sources.ts';
+import { copyForEachCase, kindOfUrl, onStartedServer, onVendorsServer } from './sql/sources.ts';
+import type { StoreSource } from './store.ts';
+
+const FIELDS = ['kind', 'setup'];
+const FORMS =
+  "give a URL with one host and a port, such as postgres://localhost:5432/shop or redis://localhost:6379, or { kind: 'postgres', setup } to have a server started";
+const USUAL_PORTS: Readonly<Record<string, number>> = { 'redis:': 6379, 'rediss:': 6379, 'mongodb:': 27017 };
+
+/** `title` names the URL in an error, since the URL itself may have a password. */
+function sqlAt(url: string, title: string, ignore?: string[]): Parsed<StoreSource> {
+  const kind = kindOfUrl(url);
+  if (kind === undefined)
+    return refused(
+      '',
+      `${title} has no URL of PostgreSQL or MySQL`,
+      'give one that begins with postgres:// or mysql://',
+    );
+  try {
+    return parsed(onVendorsServer(url, title, { kind, ignore }));
+  } catch (error) {
+    const why = error instanceof CouldNotRun ? error.message : `${title} names a file that cannot be read`;
+    return refused('', why, 'correct the URL, and percent-encode its password');
+  }
+}
+
+function otherStoreAt(url: string): Parsed<StoreSource> {
+  const { protocol = '', hostname = '', port = '' } = URL.canParse(url) ? new URL(url) : {};
+  const portNumber = Number(port) || USUAL_PORTS[protocol];
+  if (hostname === '' || hostname.includes(',') || portNumber === undefined)
+    return refused(
+      '',
+      '`database` has no URL with one host and a port',
+      `${FORMS}. A file, as of SQLite, belongs in \`dataDir\``,
+    );
+  return parsed(onVendorsStore(url, { host: hostname.replace(/^\[|\]$/g, ''), port: portNumber }));
+}
+
+export function sourceOfOption(option: string | StartedDatabase): Parsed<StoreSource> {
+  if (typeof option === 'string')
+    return kindOfUrl(option) === undefined ? otherStoreAt(option) : sqlAt(option, '`database`');
+  const { kind, setup = '' } = Object(option);
+  const unknown = Object.keys(Object(option)).find((name) => !FIELDS.includes(name));
+  if (unknown !== undefined) return refused('', `\`database\` has no field "${unknown}"`, FORMS);
+  if (kind !== 'postgres' && kind !== 'mysql' && kind !== 'redis')
+    return refused('', "`database.kind` is none of 'postgres', 'mysql' and 'redis'", FORMS);
+  if (typeof setup !== 'string' && typeof setup !== 'function')
+    return refused('', '`database.setup` is neither a function nor a command', 'give what makes your tables');
+  return parsed(kind === 'redis' ? onStartedRedis(option) : onStartedServer(kind, option.setup));
+}
+
+export function sourceOfService(service: InstalledService): Parsed<StoreSource> {
+  if (!isDatabase(service)) return parsed(redisForEachCase(service.password));
+  const variable = service.server?.slice('env:'.length);
+  return variable === undefined
+    ? parsed(copyForEachCase(service))
+    : sqlAt(process.env[variable] ?? '', variable, service.ignore);
+}

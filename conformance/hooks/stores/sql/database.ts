@@ -1,0 +1,181 @@
+/** The database of one fixture: the harness's own queries, the stops of calls at its statements, and the wait until the hooks rest. */
+import type { Followers } from '../../../../effects/clock/followers.ts';
+import type { Engine, Link } from '../../../../effects/database/engine.ts';
+import { preciseTime, sleep } from '../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { asText, filledText, type Values } from '../../../../io/values.ts';
+import { LOOK_MS, quietTimeFor } from '../../pause-points/idle.ts';
+import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
+import type { Fault } from '../../trial/history.ts';
+import type { Store, StoreUser } from '../store.ts';
+import type { StatementWatch } from './statement-watch.ts';
+
+/** A database behind its relay. */
+export interface RelayedDatabase extends Pick<Store, 'url' | 'directUrl' | 'commandUrl'> {
+  readonly engine: Engine;
+  readonly statements: StatementWatch;
+  /** Only if the harness has given the server its clock. */
+  readonly followers?: Followers | undefined;
+  connect(): Promise<Link>;
+  /** Only of a copy. */
+  close?(): Promise<void>;
+}
+
+/** The call that is stopped must still end before its timeout. */
+const LONGEST_WAIT_MS = 4_000;
+/** Hooks that send one statement so often are waiting in a loop. */
+const POLLING_REPEATS = 8;
+
+const isPolling = (seen: readonly Step[]): boolean =>
+  seen.filter(({ label }) => label === seen.at(-1)?.label).length >= POLLING_REPEATS;
+
+export class SqlStore implements Store {
+  readonly kind = 'statement';
+  readonly ifBypassed =
+    'no statement of the hooks has passed the relay to their database, so no race or fault was tried there. Open the pool inside createHooks, as in `createHooks = ({ databaseUrl }) => { const pool = new Pool({ connectionString: databaseUrl }); … }`. A module or a command also gets that URL in DATABASE_URL, or in the variable that its file names';
+  readonly ifClockStands =
+    "expiry by the database's own clock, such as now(), which was not moved: it moves only in a server that the test starts, as with `database: { kind, setup }`";
+  readonly url: string;
+  readonly directUrl: string;
+  readonly commandUrl: string | undefined;
+  readonly followers: Followers | undefined;
+  private readonly relayed: RelayedDatabase;
+  private readonly user: StoreUser;
+  private link: Promise<Link> | undefined;
+  private hasTurn = false;
+
+  constructor(relayed: RelayedDatabase, user: StoreUser) {
+    this.relayed = relayed;
+    this.user = user;
+    this.url = relayed.url;
+    this.directUrl = relayed.directUrl;
+    this.commandUrl = relayed.commandUrl;
+    this.followers = relayed.followers;
+  }
+
+  get traffic(): number {
+    return this.relayed.statements.traffic;
+  }
+
+  get isAwaitingReply(): boolean {
+    return this.relayed.statements.isPreparing;
+  }
+
+  get problem(): CouldNotRun | undefined {
+    return this.relayed.statements.isDown
+      ? new CouldNotRun('adapter', 'the database cannot be reached any more')
+      : undefined;
+  }
+
+  /**
+   * Waits until no other case uses the database, also none of another test file. Otherwise a job whose clock is a day ahead would end
+   * the reservations of that case, and an invariant would see its calls half done.
+   */
+  async awaitTurn(): Promise<this> {
+    try {
+      await this.relayed.engine.awaitTurn(await this.linked());
+      this.hasTurn = true;
+      this.relayed.statements.isDown = false;
+      return this;
+    } catch (error) {
+      await this.close();
+      throw new CouldNotRun('adapter', `the database cannot be reached: ${Object(error).message}`);
+    }
+  }
+
+  /** The rows of a query of the file. */
+  async rows(sql: string, values: Values): Promise<readonly unknown[]> {
+    const escaped: Values = (name) => {
+      const text = asText(values(name));
+      return text && this.relayed.engine.escaped(text);
+    };
+    const link = await this.linked();
+    return link.rows(filledText(sql, escaped)).catch((error: Error) => {
+      throw new CouldNotRun('adapter', `the query "${sql}" failed: ${error.message}`);
+    });
+  }
+
+  /** A commit that is not awaited comes after the response. */
+  stepsOf(call: Promise<unknown>): Promise<readonly Step[]> {
+    return this.relayed.statements.barrier.stepsDuring(() => call.then(() => this.untilWorkEnds()));
+  }
+
+  async pause(point: Point, call: Promise<unknown>): Promise<Pause | undefined> {
+    let isDecided = false;
+    const work = call.then(() => (isDecided ? undefined : this.untilWorkEnds()));
+    const held = await this.relayed.statements.barrier.holdAt(point, work);
+    isDecided = true;
+    if (held === undefined) return undefined;
+    return {
+      text: `is stopped before "${held.step.label}"`,
+      untilOthersWait: (haveEnded) => this.untilRest(quietTimeFor(point.usualMs), haveEnded),
+      resume: (fate) => {
+        if (fate?.fault !== undefined) this.user.beforeFault();
+        held.resume(fate);
+      },
+    };
+  }
+
+  /** In PostgreSQL, every error fails the whole transaction. */
+  canHave({ reply }: Fault): boolean {
+    return reply !== 'lock timeout' || this.relayed.engine.scheme === 'mysql';
+  }
+
+  /** A job, or a call that has answered too early, goes on for as long as its statements follow each other at once. */
+  private untilWorkEnds(): Promise<void> {
+    return this.untilRest(2 * LOOK_MS);
+  }
+
+  /** A job may send the same statements for each row that earlier cases have left. Returns whether it has ended by the deadline. */
+  async untilJobEnds(deadline: number): Promise<boolean> {
+    const { statements } = this.relayed;
+    do {
+      const { traffic } = statements;
+      await this.untilWorkEnds();
+      if (traffic === statements.traffic && statements.unanswered.length === 0) return true;
+    } while (preciseTime() < deadline);
+    return false;
+  }
+
+  /** Resolves when each open statement waits for a lock, when nothing has happened for `quietMs`, or when `isOver` says so. */
+  private async untilRest(quietMs: number, isOver = (): boolean => false): Promise<void> {
+    const { statements, engine } = this.relayed;
+    const isComputing = this.user.watchProcesses();
+    const deadline = preciseTime() + LONGEST_WAIT_MS;
+    await statements.barrier.stepsDuring(async (seen) => {
+      for (let calmLooks = 0; !isOver() && !isPolling(seen) && preciseTime() < deadline; ) {
+        const { traffic } = statements;
+        await sleep(LOOK_MS);
+        const { unanswered } = statements;
+        const isStill = traffic === statements.traffic && !statements.isPreparing && !isComputing();
+        calmLooks = isStill && (await this.areWaiting(unanswered)) ? calmLooks + 1 : 0;
+        if (calmLooks >= (unanswered.length > 0 ? engine.looksUntilBlocked : quietMs / LOOK_MS)) return;
+      }
+    });
+  }
+
+  /** For hooks in this process, whose connections outlive a kill. */
+  async cutLeftovers(): Promise<void> {
+    if (!this.hasTurn || !this.relayed.statements.cutLeftovers()) return;
+    this.user.beforeFault();
+    await sleep(LOOK_MS);
+  }
+
+  async close(): Promise<void> {
+    this.hasTurn = false;
+    await this.link?.then((link) => link.close()).catch(() => {});
+    await this.relayed.close?.();
+  }
+
+  private linked(): Promise<Link> {
+    this.link ??= this.relayed.connect();
+    return this.link;
+  }
+
+  private async areWaiting(ids: readonly number[]): Promise<boolean> {
+    if (ids.length === 0) return true;
+    const link = await this.linked();
+    const waiting = await link.rows(this.relayed.engine.waitingAmong(ids)).catch(() => []);
+    return waiting.length === ids.length;
+  }
+}

@@ -1,0 +1,165 @@
+/**
+ * Where the database of hooks comes from: a copy for each case, the vendor's own server, or a server that is started for a test. The
+ * last two keep their relay for as long as this process lives, so that a pool which outlives a case or a schedule stays usable.
+ */
+
+import type { Account, Engine } from '../../../../effects/database/engine.ts';
+import { START_MS } from '../../../../effects/database/premises.ts';
+import { ENGINES } from '../../../../effects/database/server.ts';
+import { type ServerUrl, serverAt } from '../../../../effects/database/server-url.ts';
+import type { DatabaseKind, WrittenDatabase } from '../../../../effects/file/flow-schema.ts';
+import type { StartedDatabase } from '../../../../harness/hooks-options.ts';
+import { remoteHostOf } from '../../../../io/address.ts';
+import { within } from '../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { thrownOf } from '../../../../io/thrown.ts';
+import { ServerSite } from '../server-site.ts';
+import { refuseTooManySetups, runSetup } from '../setup.ts';
+import { remembered, type StoreSource } from '../store.ts';
+import { type RelayedDatabase, SqlStore } from './database.ts';
+import { DatabaseRelay } from './relay.ts';
+import { StartedServer } from './started-server.ts';
+import { StatementWatch } from './statement-watch.ts';
+import { queryForDriver, withPostgresDefaults } from './vendor-url.ts';
+
+async function relayed(
+  { server, followers }: StartedServer,
+  name: string,
+): Promise<RelayedDatabase & { close(): Promise<void> }> {
+  const { engine, written } = server;
+  const account = await server.account();
+  const destination = { engine, account, enter: () => name };
+  const statements = new StatementWatch(written);
+  const [watched, direct] = [await DatabaseRelay.open(destination, statements), await DatabaseRelay.open(destination)];
+  return {
+    engine,
+    statements,
+    followers,
+    url: watched.urlOf(name),
+    directUrl: direct.urlOf(name),
+    connect: () => engine.connect(account, name),
+    async close() {
+      watched.close();
+      direct.close();
+    },
+  };
+}
+
+/** The database of a file. A case that skips time gets a server of its own, since the others run beside it. */
+export function copyForEachCase(written: WrittenDatabase): StoreSource {
+  const running = new Set<StartedServer>();
+  let common: StartedServer | undefined;
+  return {
+    isShared: false,
+    async open({ user, setUp, siteWithClock }) {
+      const skipsTime = siteWithClock !== undefined;
+      const started = skipsTime || common === undefined ? new StartedServer(written, siteWithClock?.()) : common;
+      if (!skipsTime) common = started;
+      running.add(started);
+      const name = await started.server.copyOfFirst(async (template) => {
+        const { directUrl, close } = await relayed(started, template);
+        await setUp(directUrl).finally(close);
+      });
+      const copy = await relayed(started, name);
+      const close = async (): Promise<void> => {
+        await copy.close();
+        await (skipsTime && running.delete(started) ? started.end() : started.server.drop(name));
+      };
+      return new SqlStore({ ...copy, close }, user);
+    },
+    async end() {
+      for (const started of running) await started.end();
+    },
+  };
+}
+
+const onVendorsServers = new Map<string, Promise<RelayedDatabase>>();
+
+export function kindOfUrl(url: string): DatabaseKind | undefined {
+  if (/^postgres(ql)?(\+\w+)?:\/\//.test(url)) return 'postgres';
+  return /^(mysql2?|mariadb)(\+\w+)?:\/\//.test(url) ? 'mysql' : undefined;
+}
+
+async function workingAccount(engine: Engine, { accounts, database }: ServerUrl): Promise<Account> {
+  let why = '';
+  for (const account of accounts) {
+    try {
+      await (await engine.connect(account, database)).close();
+      return account;
+    } catch (error) {
+      why = thrownOf(error).message;
+    }
+  }
+  throw new CouldNotRun('adapter', `the database cannot be reached: ${why}`);
+}
+
+/** `title` names the URL in an error. The harness only passes statements on there, and asks about its own connections. */
+export function onVendorsServer(url: string, title: string, written: WrittenDatabase): StoreSource {
+  const engine = ENGINES[written.kind];
+  const wholeUrl = written.kind === 'postgres' ? withPostgresDefaults(url, process.env) : url;
+  const server = serverAt(wholeUrl, title, engine);
+  const open = async (): Promise<RelayedDatabase> => {
+    const account = await workingAccount(engine, server);
+    const statements = new StatementWatch(written);
+    const destination = { engine, account, enter: (asked: string) => asked };
+    const scheme = url.slice(0, url.indexOf(':'));
+    const urlAt = (port: DatabaseRelay): string =>
+      `${port.urlOf(server.database ?? '', scheme)}${queryForDriver(wholeUrl, server.unused)}`;
+    return {
+      engine,
+      statements,
+      url: urlAt(await DatabaseRelay.open(destination, statements)),
+      commandUrl: urlAt(await DatabaseRelay.open(destination)),
+      directUrl: url,
+      connect: () => engine.connect(account, server.database),
+    };
+  };
+  return {
+    isShared: true,
+    remoteHost: server.accounts.map(({ address }) => remoteHostOf(address))[0],
+    async open({ user }) {
+      const database = await remembered(onVendorsServers, JSON.stringify([wholeUrl, written.ignore]), open);
+      return new SqlStore(database, user).awaitTurn();
+    },
+  };
+}
+
+interface ServerOfTests {
+  readonly started: StartedServer;
+  readonly bySetup: Map<StartedDatabase['setup'], Promise<RelayedDatabase>>;
+}
+
+const serversOfTests = new Map<DatabaseKind, Promise<ServerOfTests>>();
+
+async function startServerOfTests(kind: DatabaseKind): Promise<ServerOfTests> {
+  const site = new ServerSite({ hasClock: true });
+  const started = new StartedServer({ kind }, site);
+  await started.server.endWithProcess().catch(async (error: unknown) => {
+    await started.end();
+    site.end();
+    throw error;
+  });
+  return { started, bySetup: new Map() };
+}
+
+async function migrated(
+  { started, bySetup }: ServerOfTests,
+  setup: StartedDatabase['setup'],
+): Promise<RelayedDatabase> {
+  refuseTooManySetups(bySetup.size);
+  const { server } = started;
+  const name = await within(server.emptyDatabase(), START_MS);
+  if (name === undefined) throw new CouldNotRun('harness', 'the server has not made the database in time');
+  const { close: _, ...database } = await relayed(started, name);
+  await runSetup(setup, database.directUrl);
+  /** All databases of the server have one clock, so their cases take turns by one lock, which is in none of them. */
+  return { ...database, connect: async () => server.engine.connect(await server.account(), undefined) };
+}
+
+export const onStartedServer = (kind: DatabaseKind, setup: StartedDatabase['setup']): StoreSource => ({
+  isShared: true,
+  async open({ user }) {
+    const server = await remembered(serversOfTests, kind, () => startServerOfTests(kind));
+    return new SqlStore(await remembered(server.bySetup, setup, () => migrated(server, setup)), user).awaitTurn();
+  },
+});

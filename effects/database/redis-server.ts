@@ -1,0 +1,45 @@
+/** Starts an empty Redis, and gives it commands over its socket. */
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Process } from '../../io/launch/process.ts';
+import { lastWords, premisesIn, START_MS } from './premises.ts';
+import { encoded, type Words } from './redis-wire.ts';
+
+interface RedisSetting {
+  /** Empty for none. */
+  readonly password: string;
+  /** Further arguments of `redis-server`. */
+  readonly settings: readonly string[];
+  /** The server is added to this list. */
+  readonly processes: Process[];
+  /** The variables of the server's clock. */
+  readonly clock: object | undefined;
+}
+
+/** Whether the server at this socket responds to the command with OK. */
+export async function redisCarriesOut(path: string, password: string | undefined, words: Words): Promise<boolean> {
+  const socket = connect(path);
+  const succeeds = async (command: Words): Promise<boolean> => {
+    socket.write(encoded(command));
+    const [answer] = await once(socket, 'data').catch(() => []);
+    return String(answer).startsWith('+OK');
+  };
+  const isLoggedIn = !password || (await succeeds(['AUTH', Buffer.from(password).toString('latin1')]));
+  const isDone = isLoggedIn && (await succeeds(words));
+  socket.destroy();
+  return isDone;
+}
+
+/** Resolves with the path of the server's socket, which lies two folders below `parent`. */
+export async function startRedis(
+  parent: string,
+  { password, settings, processes, clock }: RedisSetting,
+): Promise<string> {
+  const { folder, start } = premisesIn(parent, [], processes, clock);
+  const path = join(folder, 'socket');
+  const server = start('redis-server', ['--unixsocket', path, '--requirepass', password, '--save', '', ...settings]);
+  if (await server.ready(() => redisCarriesOut(path, password, ['SELECT', '0']), START_MS)) return path;
+  throw new CouldNotRun('harness', `Redis, which must be of version 7 or later, did not start: ${lastWords(server)}`);
+}

@@ -1,0 +1,105 @@
+/**
+ * Sees which addresses a user's JavaScript talks to. It wraps two methods of `net.Socket`, so it misses native drivers, worker threads
+ * and child processes. A report may name what was seen, and must never claim that there was nothing else.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { Socket } from 'node:net';
+import type { Address } from './address.ts';
+import { thrownOf } from './thrown.ts';
+
+export interface Contact {
+  readonly address: Address;
+  /** The first write looked like HTTP. */
+  readonly isHttp: boolean;
+}
+
+type Method = (this: Socket, ...values: unknown[]) => unknown;
+
+const HTTP_REQUEST = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) \/\S*/;
+/** A driver has many frames of its own above the user's. */
+const STACK_FRAMES = 40;
+
+const current = new AsyncLocalStorage<SocketWatch>();
+const destinations = new WeakMap<Socket, Address>();
+const watches = new Set<SocketWatch>();
+let unwrappers: readonly (() => void)[] = [];
+
+/** Calls `before` ahead of a method of all sockets. Returns the function that takes the wrapper away. */
+function wrap(name: 'connect' | 'write', before: (socket: Socket, values: readonly unknown[]) => void): () => void {
+  const wasOwn = Object.hasOwn(Socket.prototype, name);
+  const method = Socket.prototype[name] as Method;
+  const wrapper: Method = function (...values) {
+    before(this, values);
+    return method.apply(this, values);
+  };
+  Reflect.set(Socket.prototype, name, wrapper);
+  return () => {
+    if (Reflect.get(Socket.prototype, name) !== wrapper) return;
+    if (wasOwn) Reflect.set(Socket.prototype, name, method);
+    else Reflect.deleteProperty(Socket.prototype, name);
+  };
+}
+
+/** `connect` takes options, a port with a host, or a path. `net.connect` hands those on in a list. */
+function noteDestination(socket: Socket, values: readonly unknown[]): void {
+  const [first, second] = values.flat();
+  const isPath = typeof first === 'string' && Number.isNaN(Number(first));
+  const positional = isPath ? { path: first } : { port: first, host: second };
+  const { path, port, host } = Object(typeof first === 'object' ? first : positional);
+  const address = path
+    ? { path: String(path) }
+    : { host: typeof host === 'string' ? host : 'localhost', port: Number(port) };
+  destinations.set(socket, address);
+}
+
+/** Undefined for the pipes of the process, and for a connection that a server has accepted. */
+function destinationOf(socket: Socket): Address | undefined {
+  if (destinations.has(socket) || Reflect.get(socket, 'server')) return destinations.get(socket);
+  const { remoteAddress: host, remotePort: port } = socket;
+  return host === undefined || port === undefined ? undefined : { host, port };
+}
+
+export class SocketWatch {
+  private readonly onContact: (contact: Contact) => void;
+  private readonly known = new WeakSet<Socket>();
+  private readonly lastWrites = new Map<number, Error>();
+
+  /** `onContact` is told of the first write to each connection. */
+  constructor(onContact: (contact: Contact) => void) {
+    this.onContact = onContact;
+    if (watches.size === 0)
+      unwrappers = [
+        wrap('connect', noteDestination),
+        wrap('write', (socket, [data]) => current.getStore()?.noteWrite(socket, data)),
+      ];
+    watches.add(this);
+  }
+
+  /** The work, and all that it starts, is watched. */
+  inside<Result>(work: () => Result): Result {
+    return watches.has(this) ? current.run(this, work) : work();
+  }
+
+  /** The user's line that has last written to the connection from this local port, as `src/hooks.ts:23:5`. */
+  lineOfLastWrite(localPort: number): string | undefined {
+    return thrownOf(this.lastWrites.get(localPort)).stack[0];
+  }
+
+  close(): void {
+    if (!watches.delete(this) || watches.size > 0) return;
+    for (const unwrap of unwrappers) unwrap();
+    current.disable();
+  }
+
+  private noteWrite(socket: Socket, data: unknown): void {
+    const address = destinationOf(socket);
+    if (address === undefined) return;
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = STACK_FRAMES;
+    if (!socket.connecting) this.lastWrites.set(socket.localPort ?? 0, new Error());
+    Error.stackTraceLimit = stackTraceLimit;
+    if (this.known.has(socket)) return;
+    this.known.add(socket);
+    this.onContact({ address, isHttp: HTTP_REQUEST.test(String(data)) });
+  }
+}

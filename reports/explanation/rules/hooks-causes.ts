@@ -1,0 +1,244 @@
+/**
+ * The causes of a hook's violation that follow from its circumstances: which interruption it needs, as a control run has shown, and
+ * what went wrong then. The first row that fits is taken.
+ */
+import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
+import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
+import type { Advice } from './row.ts';
+
+type Facts = Circumstances & { readonly hook: string };
+type When = { readonly [Name in keyof Facts]?: readonly NonNullable<Facts[Name]>[] };
+type NameOf<Code> = Code extends `hooks/${infer Name}` ? Name : never;
+
+interface CauseRow {
+  readonly codes: readonly NameOf<ReasonCode>[];
+  readonly when: When;
+  readonly cause: string;
+  readonly fix: string;
+}
+
+const UNINTERRUPTED = ['plain call', 'repeat', 'late reserve', 'release without reservation'] as const;
+const RIVALS = ['concurrent copy', 'rival of its key', 'rival of another key'] as const;
+const WITHOUT_EFFECT = ['lost request', 'late request', 'error'] as const;
+const FAULTS = [...WITHOUT_EFFECT, 'lost reply'] as const;
+const FAULTS_AND_KILLS = [...FAULTS, 'kill'] as const;
+
+const ONE_STEP = 'one atomic step, such as a transaction, a script or a single update';
+const SHARED_LOCK = 'A lock must be one that all hooks and all replicas take';
+
+const WITHOUT_INTERRUPTION: readonly CauseRow[] = [
+  {
+    codes: ['wrong-balance'],
+    when: { after: UNINTERRUPTED, moved: ['another amount'] },
+    cause:
+      '{hook} moves another amount than the act has, without any race or fault: the amount is rounded, has another unit, or includes a fee',
+    fix: 'let {hook} compute in whole minor units, and move exactly the amount of the act. If the difference is a fee, let `ledger.balance` add the expected fees to `free`',
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { after: UNINTERRUPTED, moved: ['more than the funds'] },
+    cause: '{hook} answers done for an order that the funds do not cover, without any race or fault',
+    fix: 'let {hook} answer refused, also on a repeat, unless the funds less all open reservations cover the amount',
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['plain call'], moved: ['too much'], response: ['refused', 'not now'] },
+    cause: '{hook} has moved the money before it answers {response}, and does not move it back',
+    fix: 'let {hook} undo all of its writes before it answers {response}',
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['plain call'], moved: ['too much'] },
+    cause: 'one call of {hook} moves the amount more than once, or moves money that reserve has moved already',
+    fix: 'let each hook move the amount once: reserve from free to held, post from held to paid, and release from held to free',
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['plain call'], moved: ['too little'] },
+    cause: '{hook} answers done without moving the money, or books it to another account or currency',
+    fix: "let {hook} move the amount in the act's account and currency before it answers done",
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['repeat'], moved: ['too much'] },
+    cause: 'a repeated {hook} is not recognised, and moves the money again',
+    fix: 'let {hook} move money only when it changes the state of `key`. At a service, derive the idempotency key from `key` and the hook alone',
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['late reserve'], hook: ['reserve'], moved: ['too much'] },
+    cause: 'reserve takes a key that was posted or released for a new one',
+    fix: 'keep the record of each `key` that has ended, and let reserve change nothing for such a key',
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['release without reservation'], moved: ['too much'] },
+    cause: 'release gives money back for a key that has no reservation',
+    fix: 'let release give back only what the record of `key` holds, and not the amount of the act',
+  },
+  {
+    codes: ['overtaken'],
+    when: { after: ['late reserve', 'release without reservation'] },
+    cause:
+      'a release that finds no reservation leaves no mark that reserve obeys, so the reserve that it overtook still succeeds',
+    fix: 'if release finds nothing, close the key for good: store a mark that reserve obeys, or make the reservation under the same idempotency key and void it',
+  },
+];
+
+const AFTER_RIVALS: readonly CauseRow[] = [
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['rival of another key'], moved: ['more than the funds'] },
+    cause: 'two concurrent calls both check the funds before either has taken its amount',
+    fix: `let {hook} check and take the funds in one conditional update, or under one lock on the account. ${SHARED_LOCK}`,
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['rival of another key'] },
+    cause:
+      'an update is lost: a call writes what it has read earlier, such as the balance, although a call for another order has changed that since',
+    fix: `change the balance by a relative update, or lock the account from the read to the write, and share no variable between calls. ${SHARED_LOCK}`,
+  },
+  {
+    codes: ['wrong-balance', 'twice'],
+    when: { after: ['concurrent copy'] },
+    cause: 'two copies of {interrupted} both read the state of their key before either has written it',
+    fix: `let the write itself decide, by a unique key, a conditional update or an idempotency key, or lock the key before the read. ${SHARED_LOCK}`,
+  },
+  {
+    codes: ['wrong-balance', 'overtaken'],
+    when: { after: ['rival of its key'] },
+    cause: 'two hooks run for one key at once, and one acts on a state of that key which the other has changed since',
+    fix: `let each hook check and change the state of \`key\` in one step, also if the key has no record yet. At a service, let release make the reservation under the idempotency key of reserve, and void it. ${SHARED_LOCK}`,
+  },
+  {
+    codes: ['refused-without-reason'],
+    when: { after: RIVALS, response: ['refused'] },
+    cause: 'a conflict with a concurrent call, such as a duplicate key, a busy lock or a 409, is taken for a refusal',
+    fix: 'let {hook} try again or answer unknown after a conflict, and answer refused only if the act itself is declined',
+  },
+];
+
+const AFTER_FAULTS: readonly CauseRow[] = [
+  {
+    codes: ['wrong-balance', 'unclear-as-not-now'],
+    when: { after: FAULTS, interrupted: ['reserve'], response: ['not now'] },
+    cause: 'reserve answers not now although one of its requests has taken effect, or still can, so no release follows',
+    fix: 'let reserve answer unknown if any of its tries may have arrived: the kit then releases',
+  },
+  {
+    codes: ['hold-left'],
+    when: { moved: ['a new reservation'] },
+    cause:
+      'release makes a second reservation, since the provider does not know its idempotency key any more, and ends only that one',
+    fix: 'let release first look the reservation up by `key`, and make one only if it finds none',
+  },
+  {
+    codes: ['wrong-balance', 'hold-left'],
+    when: { after: ['lost reply', 'kill'], at: ['provider'], hook: ['release'], interrupted: ['reserve'] },
+    cause:
+      'a reservation whose reply reserve never got is left: release does not find it, or a retry under a new idempotency key has made a second one',
+    fix: 'send every try of reserve under one idempotency key, and let release find the reservation at the service by `key`: `reference` and your own record may be missing',
+  },
+  {
+    codes: ['overtaken'],
+    when: { after: ['late request'] },
+    cause: 'a request of {interrupted} arrives after the release, and nothing at the provider stops it',
+    fix: 'if release finds nothing, let it make the reservation under the idempotency key that every try of reserve has, and void it. A mark in your own books cannot stop a request that is on its way',
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { after: WITHOUT_EFFECT, moved: ['too little'], response: ['done', 'absent'] },
+    cause:
+      '{interrupted} answers {response} although one of its writes has failed: the error is ignored, or a retry skips that write',
+    fix: 'let {interrupted} check the result of each request or write, and answer unknown unless all have succeeded',
+  },
+  ...([{ codes: ['twice', 'revived'] }, { codes: ['wrong-balance'], moved: ['too much'] }] as const).map(
+    ({ codes, ...facts }): CauseRow => ({
+      codes,
+      when: { ...facts, after: ['lost reply', 'late request', 'kill'], at: ['provider'] },
+      cause:
+        'a request of {interrupted} takes effect without a reply, and so does its retry, which has a new idempotency key or none',
+      fix: 'derive the idempotency key from `key` and the hook alone, and send it with every try, also after a restart. An effects file must have "key" to send one',
+    }),
+  ),
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['lost reply'], at: ['store'], moved: ['too much'], response: ['done'] },
+    cause: 'a write of {interrupted} takes effect, its reply is lost, and the hook or its driver sends the write again',
+    fix: `let the write that moves the money also check and change the state of \`key\`, in ${ONE_STEP}`,
+  },
+  {
+    codes: ['wrong-balance', 'half-done', 'twice'],
+    when: { after: FAULTS_AND_KILLS, at: ['store'] },
+    cause:
+      '{interrupted} is interrupted between two of its writes, the first one stays, and the repeat skips the second or makes the first again',
+    fix: `let {interrupted} write the record of \`key\` and the money in ${ONE_STEP}, and roll back after an error. If a service has the money, let a repeat send the request again under the same idempotency key`,
+  },
+  ...(
+    [{ codes: ['done-without-effect', 'hold-left'] }, { codes: ['wrong-balance'], moved: ['too little'] }] as const
+  ).map(
+    ({ codes, ...facts }): CauseRow => ({
+      codes,
+      when: { ...facts, after: [...WITHOUT_EFFECT, 'kill'], at: ['provider'], response: ['unknown', 'not now'] },
+      cause:
+        '{interrupted} notes its work as done before the provider has confirmed it, and a later call trusts that note',
+      fix: 'let {interrupted} record the new state only after the reply, and send the request again, under the same idempotency key, until then',
+    }),
+  ),
+  {
+    codes: ['look-up-lags'],
+    when: { after: WITHOUT_EFFECT, interrupted: ['post', 'reverse'], response: ['done'] },
+    cause: '{interrupted} answers done although one of its writes has failed, so lookup finds nothing',
+    fix: 'let {interrupted} answer unknown unless all its writes have succeeded',
+  },
+  {
+    codes: ['look-up-lags'],
+    when: { after: ['lost reply', 'kill'], at: ['provider'], interrupted: ['post', 'reverse'] },
+    cause: 'lookup reads a note that {interrupted} makes only after a reply, and that reply was lost',
+    fix: 'let lookup ask the provider by `key`',
+  },
+  {
+    codes: ['never-clear', 'throws', 'refused-without-reason'],
+    when: { after: FAULTS_AND_KILLS },
+    cause:
+      'the interrupted {interrupted} leaves a state that later calls cannot handle: work that is half done or done already, a lock, or a broken connection',
+    fix: 'let a repeat finish or recognise that work, give each lock an expiry, and reconnect after an error',
+  },
+];
+
+const AFTER_RESTART_OR_WAIT: readonly CauseRow[] = [
+  {
+    codes: ['wrong-balance', 'twice', 'overtaken', 'revived', 'look-up-lags', 'hold-left', 'hold-ends-early'],
+    when: { after: ['restart'] },
+    cause:
+      'what the hooks know of a key is only in memory, or is cleared when they start: the same calls go well without a restart',
+    fix: 'store the state of each `key` durably before the hook answers, and derive idempotency keys from `key` and the hook alone',
+  },
+  {
+    codes: ['hold-ends-early'],
+    when: { after: ['wait'] },
+    cause: 'a timer, a job or an expiry ends the reservation before the time that reserve was given',
+    fix: 'let each timer, sweeper and TTL wait for at least `seconds`, and check the unit in which that time is passed on',
+  },
+  {
+    codes: ['hold-not-posted'],
+    when: { after: ['wait'] },
+    cause: 'the reservation, or a record that post needs, expires before the time that reserve was given',
+    fix: 'let each timer, sweeper and TTL wait for at least `seconds`, and check the unit in which that time is passed on',
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['wait'] },
+    cause: 'once time has passed, a job or an expiry changes the record of a key or its money, but not both alike',
+    fix: 'let an expiry end only a reservation that is still open, give its money back in the same step, and keep the record of the key',
+  },
+];
+
+const ROWS = [...WITHOUT_INTERRUPTION, ...AFTER_RIVALS, ...AFTER_FAULTS, ...AFTER_RESTART_OR_WAIT];
+
+/** `rules` are those of all hooks. The last row says that no cause is known, where no control run could tell. */
+export const causesByCircumstances = (rules: readonly string[]): readonly Advice[] => [
+  ...ROWS.map(({ codes, ...row }): Advice => ({ ...row, rules, codes: codes.map((name) => `hooks/${name}` as const) })),
+  { rules, when: { after: ['unknown'] }, cause: null, fix: null },
+];
