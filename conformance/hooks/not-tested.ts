@@ -1,9 +1,11 @@
 /** What a run cannot have shown, from the rows of the table that found no pause point. A short report shows only the first lines. */
+
 import * as z from 'zod';
 import { WITHOUT_POWER_LOSS } from '../../harness/power/coverage.ts';
 import { addressText } from '../../io/address.ts';
 import type { Contact } from '../../io/socket-watch.ts';
 import { WITHOUT_TIME } from './cases/time.ts';
+import { ignoredFields } from './file/fields.ts';
 import { REQUEST_FAULTS, STORE_FAULTS } from './interruptions/table.ts';
 import { RECORDS, type Records } from './trial/history.ts';
 import type { HooksTarget, HooksTrial, Learnt } from './trial/trial.ts';
@@ -21,6 +23,7 @@ export const learntSchema: z.ZodType<Learnt> = z
     relayed: lines,
     wayToRelay: z.string().nullable().default(null),
     bypasses: lines,
+    ofFile: lines,
     unmovedClocks: lines,
     unseen: lines,
   })
@@ -61,6 +64,17 @@ function bypassLine({ address, isHttp }: Contact): string {
   return `${addressText(address)}, which the hooks call directly: no request there has met a fault, such as a lost reply or an error of the ${isHttp ? 'service' : 'store'}. ${remedy}`;
 }
 
+function leftOutOfFile({ source: { file } }: HooksTarget): readonly string[] {
+  const ignored = file === undefined ? [] : ignoredFields(file);
+  const hasWebhooks = file?.spec.services.some(({ webhook }) => webhook !== undefined) === true;
+  return [
+    ...(ignored.length > 0
+      ? [`what the file says at ${ignored.join(', ')}: only \`finality test effects\` obeys that`]
+      : []),
+    ...(hasWebhooks ? ['webhooks that come late, twice or out of order: `finality test effects` tries those'] : []),
+  ];
+}
+
 export function learntIn(trial: HooksTrial): Partial<Learnt> {
   const { records, accounts, fixture, hasSentRequests, history } = trial.driver;
   const target = trial.options.target as HooksTarget;
@@ -76,6 +90,7 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     relayed: [...(hasSentRequests ? ['request'] : []), ...fixture.stores.map(({ kind }) => kind)],
     wayToRelay: wayToRelay(target),
     bypasses: fixture.bypasses.map(bypassLine),
+    ofFile: leftOutOfFile(target),
     unmovedClocks: [...trial.unmovedClocks],
     unseen: [...trial.unseen, ...(isOneOfPossiblyMany ? [ONE_INSTANCE] : [])],
   };
@@ -105,7 +120,7 @@ export function notTested(learnt: Learnt, judged: readonly string[]): readonly s
   const largest = hasFiles ? [...money, ...clocks, ...faults] : [...faults, ...money, ...clocks];
   return [
     ...bypasses.toSorted(),
-    ...largest,
+    ...largest.toSpliced(1, 0, ...learnt.ofFile),
     ...unseen.toSorted(),
     'the hooks without the sink kit or the sidecar, which runs the protocol for them',
     ...(judged.includes('hooks-reverse') ? [] : ['compensations by the hook reverse']),

@@ -17,6 +17,8 @@ export const ARBITRARIES: Readonly<Record<string, (library: Library) => fc.Arbit
   compositeModel: (library) => library.compositeModel(INVOICE).plans,
   compositeSchedules: (library) => library.compositeSchedules(INVOICE),
   hooksSchedules: (library) => library.hooksSchedules(),
+  'hooksSchedules with a provider and a store': (library) =>
+    library.hooksSchedules({ provider: { run: './service' }, database: { kind: 'redis' } }),
   sagaSchedules: (library) => library.sagaSchedules(document('order-payment-shipment.workflow.json')),
   sinkSchedules: (library) => library.sinkSchedules(),
   systemSchedules: (library) => library.systemSchedules(document('payment.ts')),

@@ -9,6 +9,7 @@ import {
   type FaultRow,
   type Interruption,
   LATE_REQUEST,
+  PROVIDER_QUIRKS,
   REPLY_LOST,
   REQUEST_FAULTS,
   REQUEST_LOST,
@@ -16,11 +17,12 @@ import {
   UNAVAILABLE,
 } from '../interruptions/table.ts';
 import { MOST_FAULTY_RETRIES } from '../provider/provider-server.ts';
-import type { Answered, Fault, Order, Plan, Sent } from '../trial/history.ts';
+import { type Answered, type Fault, isClear, type Order, type Plan, type Sent } from '../trial/history.ts';
 import { deliverLate, ended, expectReleased, fresh, held, posted } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 const MOST_REQUESTS = 6;
+const TRIES_OF_OPEN_ORDER = 3;
 const NO_REQUEST = 'the hook sends no request to the provider';
 const BYPASSED =
   'no request of the hooks has passed the relay to your service, so none has met a fault. Take the URL inside createHooks, as in `createHooks = ({ providerUrl }) => { const client = new Client(providerUrl); … }`. A module or a command also gets that URL in FINALITY_PROVIDER_URL, or in the variable that its file names';
@@ -81,6 +83,20 @@ async function repeatReserve(trial: HooksTrial, { called }: Attempt): Promise<vo
   await ended(trial, order, order.phase === 'posted' ? 'post' : 'release');
 }
 
+/** After these, right hooks may have to leave the order open. Whatever they do answer must still be true. */
+const mayStayOpen = ({ fault }: Sent): boolean => fault?.declines === true || fault?.quirk === 'error-stored';
+
+async function concludeAfterQuirk(trial: HooksTrial, attempt: Attempt): Promise<void> {
+  const { hook, order, sent } = attempt.called;
+  if (!sent.some(mayStayOpen)) return conclude(trial, attempt);
+  const last = endOf(hook);
+  for (let tries = 0; tries < TRIES_OF_OPEN_ORDER; tries++) {
+    if (last === 'post' && (await trial.call('lookUp', order)).outcome !== 'absent') continue;
+    if (isClear((await trial.call(last, order)).outcome)) break;
+  }
+  await trial.review(order);
+}
+
 async function tryRows(
   trial: HooksTrial,
   hook: HookName,
@@ -100,6 +116,8 @@ export async function meetFaults(trial: HooksTrial, hook: HookName, states = STA
   for (const ready of states)
     attempts += await tryRows(trial, hook, ready, ready === states[0] ? REQUEST_FAULTS : withoutKills);
   if (hook === 'reserve') await tryRows(trial, hook, fresh, REQUEST_FAULTS, repeatReserve);
+  const quirks = applicable(PROVIDER_QUIRKS, trial, hook);
+  if (quirks.length > 0) attempts += await tryRows(trial, hook, firstOf(hook), quirks, concludeAfterQuirk);
   if (attempts === 0) throw new NotApplicable(NO_REQUEST);
 }
 

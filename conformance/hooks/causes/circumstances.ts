@@ -16,6 +16,7 @@ function interruptionOf(called: Called): Interrupted | undefined {
   const { storeFault, wasKilled, sent } = called;
   /** A mere delay only makes calls overlap. */
   const requestFault = sent.find(({ fault }) => fault !== undefined && fault.delay === undefined)?.fault;
+  if (requestFault?.quirk !== undefined) return { after: 'unusual reply', at: 'provider' };
   if (requestFault !== undefined)
     return { after: requestFault.effect === 'late' ? 'late request' : kindOfFault(requestFault), at: 'provider' };
   if (storeFault !== undefined) return { after: kindOfFault(storeFault), at: 'store' };

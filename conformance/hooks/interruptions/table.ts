@@ -3,9 +3,11 @@
  * error. A case selects rows of this table, and `loop.ts` tries each row at each point. Saved schedules have the names of the rows, so
  * the names are permanent.
  */
+
 import { allowed } from '../../../effects/file/spec.ts';
 import { CALL_FAULTS, type CallFaultName } from '../../../harness/search/faults.ts';
 import type { HookName, Hooks } from '../../../kit/sink/hooks.ts';
+import { OBEYED_QUIRKS } from '../file/fields.ts';
 import { competitorOf, takingHook } from '../money/competitor.ts';
 import { type Fate, IN_STORES, type PausePoints, POINT_KINDS, type PointKind } from '../pause-points/pause-points.ts';
 import { type Call, type Fault, type InterruptionKind, kindOfFault, type Order } from '../trial/history.ts';
@@ -239,6 +241,17 @@ export const REQUEST_FAULTS: readonly Interruption[] = [
     alsoAtRetries(row, UNAVAILABLE),
   ]),
 ];
+
+/** What only some providers do, such as leaving a capture pending. An effects file asks for each by `has`. */
+export const PROVIDER_QUIRKS: readonly Interruption[] = OBEYED_QUIRKS.map((quirk) => {
+  const declines = quirk === 'pending-fails' || quirk === 'needs-action' || quirk === 'hold-expired';
+  return {
+    ...atRequest(quirk, { quirk, declines }),
+    before: 'each write',
+    applies: ({ source: { file } }) =>
+      file?.provided !== undefined && file.spec.services.some(({ has }) => has?.includes(quirk)),
+  };
+});
 
 /** A silence takes seconds, so it has cases of its own. */
 export const SILENCE = atRequest('late', {

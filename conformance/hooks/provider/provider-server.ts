@@ -137,7 +137,9 @@ export class ProviderServer extends OutlivingServer implements Traffic {
     const sent: Sent = { path, fault, isWrite, changes: [], isShared: this.isShared(request, called.order) };
     called.sent.push(sent);
     const fate = await this.passBarrier('request', step);
-    if (fate !== undefined) {
+    const quirk = fate?.fault?.quirk;
+    if (fate !== undefined && (quirk === undefined || this.books.canHave?.(request, quirk))) {
+      if (fate.fault?.declines) called.order.hasFailedAtProvider = true;
       sent.fault = fate.fault;
       called.plan = (later) => (later <= index + MOST_FAULTY_RETRIES ? fate.faultOfRetries : undefined);
     }
@@ -188,7 +190,8 @@ export class ProviderServer extends OutlivingServer implements Traffic {
   private async carryOut({ request, step, sent }: Exchange, verb: string, ending?: string): Promise<RawReply> {
     const { order } = step.called;
     const before = this.books.entries.map(({ state }) => state);
-    const reply = await this.books.carryOut(request, order.isDeclined === true);
+    const reply = await this.books.carryOut(request, order.isDeclined === true, sent.fault?.quirk);
+    sent.status = reply.status;
     for (const [index, entry] of this.books.entries.entries()) {
       if (!this.owners.has(entry)) this.owners.set(entry, order);
       const isOwn = this.owners.get(entry.reverses ?? entry) === ((entry.reverses && order.parent) ?? order);
@@ -197,7 +200,7 @@ export class ProviderServer extends OutlivingServer implements Traffic {
     const change = sent.changes.findLast(({ isOwn }) => !isOwn) ?? sent.changes.at(-1);
     if (change === undefined) {
       const outcome =
-        ending === undefined ? `answered ${reply.status}` : `it is carried out (${reply.status}); ${ending}`;
+        ending === undefined ? `answered ${reply.status}` : `the provider responds with ${reply.status}; ${ending}`;
       this.record(step, ending === undefined ? 'message' : 'fault', `${verb} ${step.route}: ${outcome}`);
       return reply;
     }

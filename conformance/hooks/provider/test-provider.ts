@@ -11,6 +11,7 @@ interface Hold extends Entry {
 type Fields = Readonly<Record<string, unknown>>;
 type Said = readonly [status: number, text?: string];
 
+export const NO_SUCH_ROUTE = 501;
 const DAY_MS = 24 * 3_600_000;
 const MEMBERS = ['amount', 'currency', 'account'];
 const contentOf = (fields: Fields, ...more: string[]): string =>
@@ -68,7 +69,7 @@ export class TestProvider implements Books {
       const parameters = parametersOf({ method, path }, request);
       if (parameters !== undefined) return answer(parameters.id ?? '');
     }
-    return [501, 'there is no such route'];
+    return [NO_SUCH_ROUTE, 'there is no such route'];
   }
 
   private hold(id: string, fields: Fields, declines: boolean): Said {

@@ -52,13 +52,13 @@ export interface ClockSetting {
 }
 
 export class HooksClock {
+  skippedMs = 0;
   private readonly local = areTimersFake() ? undefined : new SkippingClock();
   private readonly followers: Followers | undefined;
   private readonly setting: ClockSetting;
   private readonly channels: readonly Channel[];
   /** The hooks or their service are processes, whose timers are read from outside. */
   private readonly hasPrograms: boolean;
-  private skippedMs = 0;
   private jobsDeadline = 0;
   private isJobUnfinished = false;
 

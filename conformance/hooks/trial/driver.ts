@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import type { TrialOptions } from '../../../harness/trial.ts';
-import { preciseTime } from '../../../io/clock.ts';
+import { preciseTime, wallTime } from '../../../io/clock.ts';
 import { Unanswered } from '../../../io/could-not-run.ts';
 import { formOf, hear, type Transport } from '../../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
@@ -86,6 +86,32 @@ export class HooksDriver {
     await this.killing;
     await this.fixture.connection.start();
     await this.accounts?.prepare();
+    await this.letProviderCatchUp();
+  }
+
+  /** Between two calls, the provider decides what was pending, and its webhooks arrive. */
+  async letProviderCatchUp(): Promise<void> {
+    if (this.unanswered.size > 0) return;
+    this.provider.books.decidePending?.();
+    await this.fixture.webhooks?.deliverAll();
+  }
+
+  /** Returns the function that ends the deliveries. */
+  receiveWebhooks(neverAcknowledged: (text: string) => void): () => void {
+    const { fixture, history } = this;
+    const { webhooks } = fixture;
+    if (webhooks === undefined) return () => {};
+    webhooks.receiver = {
+      url: () => Promise.resolve(this.killing).then(() => fixture.connection.start()),
+      now: () => wallTime() + (fixture.clock?.skippedMs ?? 0),
+      isInCall: () => this.isInCall,
+      delivered: (text) =>
+        history.events.push({ type: 'note', kind: 'message', text, order: history.calls.at(-1)?.order }),
+      neverAcknowledged,
+    };
+    return () => {
+      webhooks.receiver = undefined;
+    };
   }
 
   /** The harness's own provider keeps the books, so it can show and decline each reservation and effect. */

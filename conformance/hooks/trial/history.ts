@@ -1,6 +1,6 @@
 /** What the suite keeps of the calls of hooks, and of the requests that these send to their provider. */
 
-import type { CallFault } from '../../../harness/search/faults.ts';
+import type { CallFault, Quirk } from '../../../harness/search/faults.ts';
 import type { Heard } from '../../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, type Hooks, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';
@@ -14,6 +14,8 @@ export interface Order {
   phase: 'new' | 'held' | 'posting' | 'posted' | 'releasing' | 'released';
   /** The provider refuses whatever is new for it. */
   isDeclined?: true;
+  /** One of its requests has failed for good, although a new one might succeed. */
+  hasFailedAtProvider?: true;
   /** Another order competes for its funds, so the hook that takes them may refuse it. */
   mayLackFundsAt?: HookName;
   /** Where a call for it or for its rival was stopped, and what happened there, as a sentence. */
@@ -32,7 +34,12 @@ export type Call = readonly [hook: HookName, order: Order];
 export const kitHookOf = (hook: keyof Hooks): HookName => (hook === 'reverse' ? 'post' : hook);
 
 /** With `silence`, no reply comes for seconds. The other two replies are errors of a database. */
-export type Fault = CallFault<'silence' | 'conflict' | 'lock timeout'>;
+export interface Fault extends CallFault<'silence' | 'conflict' | 'lock timeout'> {
+  /** One of the faults under `has` of an effects file, which the mock carries out. */
+  readonly quirk?: Quirk;
+  /** The request fails for good, so a refusal is true. */
+  readonly declines?: boolean;
+}
 
 type FaultKind = 'kill' | 'lost request' | 'lost reply' | 'error';
 export type InterruptionKind = 'concurrent call' | FaultKind;
@@ -50,6 +57,8 @@ export type Plan = (index: number, isWrite: boolean) => Fault | undefined;
 export interface Sent {
   readonly path: string;
   fault: Fault | undefined;
+  /** Of the provider's true reply. */
+  status?: number;
   /** The request was late, and has arrived by now. */
   hasArrivedLate?: true;
   readonly isWrite: boolean;

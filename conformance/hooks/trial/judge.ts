@@ -210,7 +210,8 @@ function untruthOfDefiniteResponse(called: Called, before: Count, after: Count, 
     return hadFault ? 'hooks/unclear-as-done' : 'hooks/done-without-effect';
   }
   const hasNoFundsYet = order.phase === (hook === 'reserve' ? 'new' : 'posting');
-  const mayBeRefused = order.isDeclined ?? (hook === order.mayLackFundsAt && hasNoFundsYet);
+  const mayBeRefused =
+    order.isDeclined ?? order.hasFailedAtProvider ?? (hook === order.mayLackFundsAt && hasNoFundsYet);
   if (mayBeRefused === true && (made ?? 0) === 0) return undefined;
   return hadFault ? 'hooks/unclear-as-refusal' : 'hooks/refused-without-reason';
 }

@@ -12,11 +12,18 @@ import { fileWrites } from '../pause-points/file-writes.ts';
 import { MOMENTS } from '../pause-points/moments.ts';
 import type { PausePoints, PointKind } from '../pause-points/pause-points.ts';
 import { requestPoints } from '../provider/request-points.ts';
+import { NO_SUCH_ROUTE } from '../provider/test-provider.ts';
 import type { HooksDriver } from './driver.ts';
-import { type InterruptionKind, isClear, noteAnswer, type Order, type Records } from './history.ts';
+import { type InterruptionKind, isClear, noteAnswer, type Order, type Records, type Sent } from './history.ts';
 import { MAX_TRYING_MS, PAUSES_MS } from './retries.ts';
 
 // The money
+
+const meantForOtherProvider = ([first]: readonly Sent[]): CouldNotRun =>
+  new CouldNotRun(
+    'adapter',
+    `the test provider has no route ${first?.path} for this request. To let \`providerUrl\` lead to your own service, give its URL as the option \`provider\`, or as "upstream" in an effects file`,
+  );
 
 /**
  * What shows the reservations and the effects of each key. Balances are shown apart from that, by a `ledger` or an invariant. Hooks
@@ -34,7 +41,9 @@ export async function findRecords(
   const deadline = preciseTime() + MAX_TRYING_MS;
   for (const hook of driver.fixture.canReserve ? (['reserve', 'post'] as const) : (['post'] as const))
     for (const pause of PAUSES_MS) {
-      const { outcome } = await driver.ask(hook, order);
+      const { outcome, sent } = await driver.ask(hook, order);
+      const knowsNoRoute = sent.length > 0 && sent.every(({ status }) => status === NO_SUCH_ROUTE);
+      if (knowsNoRoute && outcome !== 'done') throw meantForOtherProvider(sent);
       if (driver.hasSentRequests) return 'test provider';
       await afterCall(order);
       if (isClear(outcome) || preciseTime() > deadline) break;

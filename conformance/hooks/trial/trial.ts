@@ -57,6 +57,8 @@ export interface Learnt {
   readonly wayToRelay: string | null;
   /** A line for each address that the hooks were seen to call directly. */
   readonly bypasses: readonly string[];
+  /** A line for what their effects file asks for in vain. */
+  readonly ofFile: readonly string[];
   /** What the cases could not look for, as lines under `Not tested`. */
   readonly unseen: readonly string[];
   /** The same for time. A case that has tried to skip some always leaves a line. */
@@ -117,6 +119,7 @@ export class HooksTrial extends Trial {
   /** The first violation, if only a control run can show its cause. */
   unexplained: Violation | undefined;
   private readonly demands: Demands;
+  private readonly stopWebhooks: () => void;
   private readonly zero = preciseTime();
   private readonly turns: Promise<() => void>[] = [];
   private suspect: Suspect | undefined;
@@ -133,6 +136,7 @@ export class HooksTrial extends Trial {
     this.money = new MoneyComparison(this.driver, (breach, order) => this.reportBalance(breach, order));
     this.pausePoints = new PausePointChoice(this.driver, this.canKill, this.unseen);
     this.demands = demands;
+    this.stopWebhooks = this.driver.receiveWebhooks((text) => this.warn(text));
   }
 
   start(): Promise<void> {
@@ -252,6 +256,7 @@ export class HooksTrial extends Trial {
 
   /** Judges what the books hold for an order, and returns it. */
   async review(order: Order): Promise<Count> {
+    await this.driver.letProviderCatchUp();
     const count = await this.driver.count(order);
     this.report(judgeBooks(order, count), order);
     return count;
@@ -375,6 +380,7 @@ export class HooksTrial extends Trial {
     const { fixture } = this.driver;
     const isLeftForNext = spare !== undefined && fixture.isReusable && this.failures.length === 0 && !fixture.problem;
     this.isOver = true;
+    this.stopWebhooks();
     try {
       await (isLeftForNext ? spare.leave(fixture) : fixture.end());
     } finally {

@@ -18,6 +18,7 @@ export type Circumstances = {
     | 'late request'
     | 'lost reply'
     | 'error'
+    | 'unusual reply'
     | 'wait'
     | 'unknown';
   /** Where the call has met its fault or its kill. */

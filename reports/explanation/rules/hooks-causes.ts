@@ -121,6 +121,13 @@ const AFTER_RIVALS: readonly CauseRow[] = [
 
 const AFTER_FAULTS: readonly CauseRow[] = [
   {
+    codes: ['unclear-as-done', 'unclear-as-refusal', 'done-without-effect', 'refused-without-reason'],
+    when: { after: ['unusual reply'] },
+    cause:
+      'the state in a reply is misread: a payment that is pending or has failed counts as made, or one that may still succeed counts as declined',
+    fix: 'let {hook} read the state in the reply, and not only its HTTP status. Answer unknown until that state is final',
+  },
+  {
     codes: ['wrong-balance', 'unclear-as-not-now'],
     when: { after: FAULTS, interrupted: ['reserve'], response: ['not now'] },
     cause: 'reserve answers not now although one of its requests has taken effect, or still can, so no release follows',
@@ -237,8 +244,8 @@ const AFTER_RESTART_OR_WAIT: readonly CauseRow[] = [
 
 const ROWS = [...WITHOUT_INTERRUPTION, ...AFTER_RIVALS, ...AFTER_FAULTS, ...AFTER_RESTART_OR_WAIT];
 
-/** `rules` are those of all hooks. The last row says that no cause is known, where no control run could tell. */
+/** `rules` are those of all hooks. The last row gives no cause where the run shows none. */
 export const causesByCircumstances = (rules: readonly string[]): readonly Advice[] => [
   ...ROWS.map(({ codes, ...row }): Advice => ({ ...row, rules, codes: codes.map((name) => `hooks/${name}` as const) })),
-  { rules, when: { after: ['unknown'] }, cause: null, fix: null },
+  { rules, when: { after: ['unknown', 'unusual reply'] }, cause: null, fix: null },
 ];

@@ -11,7 +11,13 @@ test.each<[object, string]>([
   [{ ledger: { open: ledger.open } }, '`ledger.balance` is no function'],
   [{ ledger: { ...ledger, acts: () => ({}) } }, 'no field "acts"'],
   [{ ledger, powerLoss: true }, 'would also take back the accounts'],
-  [{ database: '' }, 'no URL of PostgreSQL or MySQL'],
+  [{ database: '' }, 'no URL with one host and a port'],
+  [{ database: 'mongodb://localhost:1,localhost:2/shop' }, 'no URL with one host and a port'],
+  [{ database: 'sqlite:///books.db' }, 'belongs in `dataDir`'],
+  [{ provider: 'localhost:3000' }, 'no URL that begins with http://'],
+  [{ provider: { command: './service' } }, 'no field "command"'],
+  [{ replicas: 0 }, 'no whole number from 1'],
+  [{ replicas: 2 }, 'give the module'],
   [{ database: { kind: 'oracle' } }, '`database.kind`'],
   [{ database: { kind: 'postgres', migrate: 'make' } }, 'no field "migrate"'],
 ])('%j is refused', (options, why) => expect(runConformance('hooks', wallet(), options)).rejects.toThrow(why));
@@ -31,9 +37,20 @@ test.each([
   'postgres://db.invalid/shop',
   'postgres://localhost/shop?host=db.invalid',
   'mysql://127.0.0.1.invalid/shop',
+  'redis://cache.invalid:6379',
 ])('%s needs yesSandbox', (database) => {
   const verdicts = [false, true].map((yesSandbox) => withOptions(Object({ source: {} }), { database, yesSandbox }).ok);
   expect(verdicts).toEqual([false, true]);
+});
+
+test.each([
+  ['https://pay.invalid/v1', [false, true]],
+  ['https://api-m.paypal.com', [false, false]],
+  ['http://[::1]:3000', [true, true]],
+])('the provider %s is accepted without and with yesSandbox: %j', (provider, verdicts) => {
+  expect([false, true].map((yesSandbox) => withOptions(Object({ source: {} }), { provider, yesSandbox }).ok)).toEqual(
+    verdicts,
+  );
 });
 
 const [hooks, open, balance] = [{ run: './hooks' }, { run: 'open' }, { run: 'balance' }];
@@ -42,7 +59,12 @@ test.each<[object, string]>([
   [{ services: { hooks, worker: { run: './worker' } } }, '/services/worker'],
   [{ services: { hooks, cache: { kind: 'redis' } } }, '/services/cache'],
   [{ services: { hooks, db: { kind: 'postgres' } } }, '/services/db'],
-  [{ services: { hooks: { ...hooks, port: 'env:PORT', replicas: 2 } } }, '/services/hooks/replicas'],
+  [{ services: { hooks, bus: { kind: 'nats', env: 'BUS' } } }, '/services/bus'],
+  [{ services: { hooks, pay: { run: './pay', port: 'env:PORT' } } }, '/services/pay'],
+  [
+    { services: { hooks, pay: { env: 'PAY', upstream: 'http://localhost:1' }, bank: { env: 'BANK' } } },
+    '/services/pay',
+  ],
   [{ ledger: { open: {}, balance } }, '/ledger/open'],
   [{ ledger: { open, balance: { sql: 'select 1' } } }, '/ledger/balance'],
   [{ ledger: { open, balance, act: { sku: '{account}' } } }, '/ledger/act'],

@@ -22,7 +22,7 @@ describe.each([
   ['advice', ADVICE],
 ] as const)('the table of %s', (_, table: readonly Row[]) => {
   test.each(RULES)('has a row without a condition for every rule of %s (see reports/README.md)', (_name, ids) => {
-    const covered = new Set(table.flatMap(({ rules, codes }) => (codes === undefined ? rules : [])));
+    const covered = new Set(table.flatMap(({ rules, codes, when }) => ((codes ?? when) === undefined ? rules : [])));
     expect([...new Set<string>(ids)].filter((id) => !covered.has(id))).toEqual([]);
   });
 
@@ -45,8 +45,10 @@ describe('reason codes', () => {
     for (const row of rows) {
       const texts = 'harm' in row ? row.harm : `${row.cause} ${row.fix}`;
       const named = [...texts.matchAll(/\{(\w+)\}/g)].map(([, name]) => name);
+      const isInterrupted = row.when?.after?.every((after) => /copy|rival|kill|request|reply|error/.test(after));
+      const ofCircumstances = [...Object.keys(row.when ?? {}), ...(isInterrupted ? ['interrupted'] : [])];
       for (const facts of row.codes?.map((code) => REASONS[code]) ?? [[]])
-        expect(facts, texts).toEqual(expect.arrayContaining(named));
+        expect([...facts, ...ofCircumstances], texts).toEqual(expect.arrayContaining(named));
     }
   });
 });

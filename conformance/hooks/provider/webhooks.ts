@@ -1,0 +1,84 @@
+/** Delivers the events of a mock to the hooks, signed and in order, and again until they are acknowledged. No event gets a fault. */
+import type { Service, Spec } from '../../../effects/file/spec.ts';
+import type { News } from '../../../effects/provider/ledger.ts';
+import type { WebhookEvent } from '../../../effects/provider/presets/preset.ts';
+import { eventsOf, signed, signingOf } from '../../../effects/provider/webhooks.ts';
+import { afterWaiting, timeoutSignal } from '../../../io/clock.ts';
+import { jsonText } from '../../../io/exact-json.ts';
+import { fetchText } from '../../../kit/hooks/wire.ts';
+import { TIMEOUT_MS } from '../trial/retries.ts';
+
+/** An event usually comes between two calls. A hook that waits for its event gets it after so long. */
+const DELAY_MS = 100;
+/** Only the refusals between calls count, since a handler may fail for the fault that a call is meeting. */
+const MOST_REFUSALS = 5;
+
+interface Waiting extends WebhookEvent {
+  readonly service: Service;
+  refusals: number;
+}
+
+export interface Receiver {
+  /** Starts the hooks if they were killed. */
+  url(): Promise<string>;
+  /** On the clock of the hooks, in ms since 1970. */
+  now(): number;
+  isInCall(): boolean;
+  /** Told of each delivery, as a sentence. */
+  delivered(text: string): void;
+  neverAcknowledged(text: string): void;
+}
+
+export class Webhooks {
+  /** Absent between two trials. */
+  receiver: Receiver | undefined;
+  private readonly spec: Spec;
+  private readonly nonce: string;
+  private readonly waiting = new Set<Waiting>();
+  private delivering: Promise<void> = Promise.resolve();
+  private count = 0;
+
+  constructor(spec: Spec, nonce: string) {
+    this.spec = spec;
+    this.nonce = nonce;
+  }
+
+  post(news: News): void {
+    const service = this.spec.services.find(({ name }) => name === news.thing.call.effect.at);
+    if (service?.webhook === undefined || this.receiver === undefined) return;
+    const stamped = { ...news, at: Math.floor(this.receiver.now() / 1000) };
+    for (const event of eventsOf(service, stamped, () => `evt_${this.nonce}_${++this.count}`)) {
+      const waiting = { ...event, service, refusals: 0 };
+      this.waiting.add(waiting);
+      afterWaiting(DELAY_MS, () => this.waiting.has(waiting) && this.receiver?.isInCall() && this.deliverAll(), false);
+    }
+  }
+
+  /** Tries each event that is waiting once. It never rejects. */
+  deliverAll(): Promise<void> {
+    this.delivering = this.delivering.then(async () => {
+      for (const event of [...this.waiting]) if (this.receiver !== undefined) await this.deliver(event, this.receiver);
+    });
+    return this.delivering;
+  }
+
+  private async deliver(event: Waiting, receiver: Receiver): Promise<void> {
+    const isBetweenCalls = !receiver.isInCall();
+    const status = await this.send(event, receiver).catch(() => undefined);
+    const text = `${event.service.name} sends the webhook ${event.type}: ${status === undefined ? 'no response' : `answered ${status}`}`;
+    receiver.delivered(text);
+    const isAcknowledged = status !== undefined && status < 300;
+    if (!isAcknowledged && isBetweenCalls) event.refusals++;
+    if (event.refusals >= MOST_REFUSALS) receiver.neverAcknowledged(`${text}, at each of ${MOST_REFUSALS} tries`);
+    if (isAcknowledged || event.refusals >= MOST_REFUSALS) this.waiting.delete(event);
+  }
+
+  private async send({ service, json }: Waiting, receiver: Receiver): Promise<number> {
+    const [method = '', path = ''] = service.webhook?.to.split(' ') ?? [];
+    const base = (await receiver.url()).replace(/\/$/, '');
+    const message = signed(this.spec, signingOf(service), json, receiver.now());
+    const headers = { 'content-type': 'application/json', ...message.headers };
+    const options = { method, headers, signal: timeoutSignal(TIMEOUT_MS) };
+    return (await fetchText(`${base}${path}`, options, jsonText(message.json))).status;
+  }
+}

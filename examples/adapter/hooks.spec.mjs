@@ -1,0 +1,17 @@
+import { describeConformance } from 'composite-finality';
+import { hooksSchedules, runSchedule } from 'composite-finality/fast-check';
+import fc from 'fast-check';
+import { describe, it } from 'vitest';
+import { createHooks } from './hooks.mjs';
+import { ledger } from './ledger.mjs';
+
+// The test starts the service, so it can move the service's clock. For a service that runs already, give its URL.
+const options = { ledger, provider: { run: 'node service.mjs' } };
+
+describeConformance('hooks', createHooks, { describe, it, ...options });
+
+it('survives the faults that fast-check draws', { timeout: 300_000 }, () =>
+  fc.assert(
+    fc.asyncProperty(hooksSchedules(options), (schedule) => runSchedule('hooks', createHooks, schedule, options)),
+  ),
+);
