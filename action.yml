@@ -51,6 +51,7 @@ runs:
       shell: bash
       env:
         FINALITY_RUN: ${{ inputs.run }}
+        FINALITY_RUN_LINES: ${{ github.action_path }}/scripts/action/run-lines.sh
         FINALITY_DIRECTORY: ${{ inputs.working-directory }}
         FINALITY_POLICY: ${{ inputs.policy }}
         FINALITY_BASELINE: ${{ inputs.baseline }}
@@ -63,11 +64,26 @@ runs:
         rm -rf .finality/runs .finality-*/runs
         touch "$RUNNER_TEMP/finality-began"
         code=0
-        FINALITY_GATED="${FINALITY_POLICY:+true}" bash -e -o pipefail -c "$FINALITY_RUN" || code=$?
+        verdicts=$(mktemp -d "$RUNNER_TEMP/finality-verdicts-XXXXXX")
+        absolute() { case $1 in '' | /*) echo "$1" ;; *) echo "$PWD/$1" ;; esac; }
+        if [ -n "$FINALITY_POLICY" ]; then
+          # The package 0.8.0 knows only FINALITY_GATED, and leaves every failure to the gate.
+          FINALITY_GATED=true FINALITY_VERDICTS=$verdicts \
+            FINALITY_GATE_POLICY=$(absolute "$FINALITY_POLICY") FINALITY_GATE_BASELINE=$(absolute "$FINALITY_BASELINE") \
+            bash -e -o pipefail -c ". \"\$FINALITY_RUN_LINES\"; $FINALITY_RUN" || code=$?
+        else
+          FINALITY_GATED='' bash -e -o pipefail -c "$FINALITY_RUN" || code=$?
+        fi
         shopt -s nullglob
         runs=(.finality/runs/*.events.ndjson .finality-*/runs/*.events.ndjson)
         while IFS= read -r -d '' run; do runs+=("${run#./}"); done < <(find . \( -name node_modules -o -name .git \) -prune -o \
           -path './*/.finality*/runs/*.events.ndjson' -newer "$RUNNER_TEMP/finality-began" -print0)
+        # A test may have failed in another folder, or its record may have been removed since.
+        refused=("$verdicts"/*.events.ndjson)
+        for verdict in "${refused[@]}"; do
+          for run in "${runs[@]}"; do if cmp -s "$verdict" "$run"; then continue 2; fi; done
+          runs+=("$verdict")
+        done
         # GitHub does not insist on required inputs: with `run` misspelt nothing would run, and nothing would fail.
         if [ "${#runs[@]}" -eq 0 ]; then
           echo "::error title=composite-finality::no run was kept in .finality/runs, so nothing was judged (the lines of run ended with exit code $code). A suite in a test runner needs the option store: true"
@@ -75,8 +91,14 @@ runs:
         fi
         export FINALITY_PROJECT="$PWD/${runs[0]%/*}"
         if [ -n "$FINALITY_POLICY" ]; then
-          [ "$code" -eq 0 ] || echo "::error title=composite-finality::a line of run failed with exit code $code, and the lines after it did not run"
+          if [ "$code" -ne 0 ] && { [ -e "$verdicts.ended" ] || [ "${#refused[@]}" -eq 0 ]; }; then
+            echo "::error title=composite-finality::a line of run failed with exit code $code, and the lines after it did not run"
+          fi
           finality --ci github gate "${runs[@]}" --policy "$FINALITY_POLICY" ${FINALITY_BASELINE:+--baseline "$FINALITY_BASELINE"} || code=$?
+          if [ "$code" -eq 0 ] && { [ -e "$verdicts.failed" ] || [ "${#refused[@]}" -gt 0 ]; }; then
+            echo "::error title=composite-finality::a test has failed, and the baseline did not accept the failure when the test ended"
+            code=1
+          fi
         else
           finality report "${runs[@]}" --format markdown >> "$GITHUB_STEP_SUMMARY"
           [ "$code" -eq 0 ] || finality report "${runs[@]}" --format annotations

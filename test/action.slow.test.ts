@@ -250,6 +250,7 @@ it('gives every entry of a matrix an artifact of its own, and the first one the 
 });
 
 const HOLDS = { run: 'finality test sink builtin:reference --case cas-lost-to-abort' };
+const FAILS = 'finality test sink builtin:reference+releasesByTimer --case timer-log-empty';
 
 it('deletes no artifact of the user or of another job, and replaces its own when it is run again', () => {
   const artifacts = new Map([['artifact', 'the user']]);
@@ -313,14 +314,56 @@ fullTest('tests and gates with the copy that its lines install, if that is of 0.
 fullTest('is red for a failure in another folder and for a smaller run, and says why in an annotation', () => {
   const inputs = gatedFolder('services');
   for (const folder of ['refunds', '../beside']) {
-    const fails = 'finality test sink builtin:reference+releasesByTimer --case timer-log-empty';
-    const { code, out } = job({ ...inputs, run: `${HOLDS.run}\nmkdir ${folder}\ncd ${folder}\n${fails}` });
+    const { code, out } = job({ ...inputs, run: `${HOLDS.run}\nmkdir ${folder}\ncd ${folder}\n${FAILS}` });
     expect([code, out]).toEqual([1, expect.stringMatching(/^::error title=The CI gate says no::.*is violated/m)]);
   }
-  rmSync(inRepository('.finality'), { recursive: true });
+  rmSync(inRepository('.finality'), { recursive: true, force: true });
   const { code, out } = job({ ...inputs, run: 'finality test sink builtin:reference --case timer-log-empty' });
   expect([code, out]).toEqual([1, expect.stringMatching(/^::error title=The CI gate says no::.*no longer required/m)]);
   expect(out).not.toContain('::notice');
+});
+
+fullTest('lets a failed test keep its exit code, goes on with the later lines, and writes the summary', () => {
+  const inputs = gatedFolder('cached');
+  const forms = [
+    `sh -c '${FAILS} && echo CACHED'`,
+    `set -euo pipefail\n${FAILS} | cat`,
+    `tested() { ${FAILS}; }\ntested\n(cd .; tested)`,
+    `${FAILS} || true\nrm -rf .finality`,
+    `FINALITY_JOB=another ${FAILS} --events ../aside.ndjson`,
+  ];
+  for (const form of forms) {
+    const { code, out, summary } = job({ ...inputs, run: `${form}\n${HOLDS.run}\necho LATER` });
+    expect([code, out.match(/^CACHED|^LATER|a line of run failed/gm)], form).toEqual([1, ['LATER']]);
+    expect(summary, form).toContain('is violated');
+  }
+});
+
+fullTest('ends its lines at a build that fails after a verdict', () => {
+  const inputs = gatedFolder('ended');
+  for (const lines of [`${FAILS}\nfalse`, `(${FAILS}; false)`]) {
+    const { code, out } = job({ ...inputs, run: `${lines}\necho NEVER` });
+    expect([code, out.match(/NEVER|a line of run failed/g)], lines).toEqual([1, ['a line of run failed']]);
+  }
+});
+
+fullTest('stays green for lines that expect a failure', () => {
+  const inputs = gatedFolder('expected');
+  const run = `set +e\nfalse\nset -e\necho "$(false; true)"\n! FINALITY_GATED=false ${FAILS} --events aside.ndjson\n${HOLDS.run}`;
+  expect(job({ ...inputs, run })).toMatchObject({ code: 0 });
+});
+
+fullTest('accepts the baseline of another service only if a gate is given that baseline', () => {
+  const inputs = gatedFolder('cards');
+  mkdirSync(inRepository('refunds'));
+  const gate = 'finality gate latest --policy policy.json --baseline known.json';
+  const accept = `${FAILS} || true
+    finality gate latest --write-policy policy.json
+    ${gate} --update-baseline --reason later --owner refunds --expires 2999-01-01`;
+  expect(job({ run: accept, 'working-directory': 'refunds' }).code).toBe(0);
+  const run = `${HOLDS.run}\ncd ../refunds\n${FAILS}`;
+  expect(job({ ...inputs, run }).code).toBe(1);
+  expect(job({ ...inputs, run: `${run}\n${gate}` })).toMatchObject({ code: 0 });
 });
 
 fullTest(
@@ -328,8 +371,7 @@ fullTest(
   () => {
     const policy = 'after-a-container.json';
     expect(job({ run: `${HOLDS.run}\nfinality gate latest --write-policy ${policy}` }).code).toBe(0);
-    const fails = 'finality test sink builtin:reference+releasesByTimer --case timer-log-empty';
-    expect(job({ run: `FINALITY_GATED=true ${fails}` }).code).toBe(0);
+    expect(job({ run: `FINALITY_GATED=true ${FAILS}` }).code).toBe(0);
     expect(job({ ...HOLDS, policy })).toMatchObject({ code: 1, out: expect.stringContaining('is violated') });
   },
 );

@@ -16,6 +16,7 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
   ['README.md', 'npm ci', 'installs everything anew; .ci/run does it, with the package in an empty folder'],
   [VENDOR, '', 'needs the packed package; test/vendor-guide.full.test.ts runs all of it with that'],
   ['CONTRIBUTING.md', 'npm ci', 'installs everything anew; .ci/run does it'],
+  [CI, '', 'needs the packed package; test/ci-guide.full.test.ts runs it with that'],
   [CI, 'export DATABASE_URL', 'needs PostgreSQL; test/runs/queue has it'],
   [
     'docs/guides/engines.md',
@@ -48,7 +49,7 @@ const isLeftOut = (page: string) => (commands: string) =>
 /** These run on every change, since their commands take seconds. */
 const SHORT = ['docs/guides/incidents.md'];
 /** `.ci/full` also runs these, and a sample of the other pages. */
-const isFirstRead = (page: string) => page === 'README.md' || page === CI || TUTORIALS.includes(page);
+const isFirstRead = (page: string) => page === 'README.md' || TUTORIALS.includes(page);
 
 const docs = readdirSync(new URL('../docs', import.meta.url), { recursive: true, encoding: 'utf8' });
 const pages = [

@@ -41,6 +41,7 @@ function action(filter = '') {
   writeFileSync(summary, '');
   const ended = shell(steps.find(({ id }: { id: string }) => id === 'run').run, {
     FINALITY_RUN: `${inputs.run} ${filter}`,
+    FINALITY_RUN_LINES: join(root, 'scripts/action/run-lines.sh'),
     FINALITY_POLICY: inputs.policy,
     FINALITY_BASELINE: 'finality-baseline.json',
     FINALITY_CI: 'none',

@@ -19,7 +19,7 @@ import { withBugs } from '../../reports/policy/known-bugs.ts';
 import type { Policy } from '../../reports/policy/policy.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
 import { STDIN } from '../../runs/files.ts';
-import { InputError, usageError } from '../../runs/input-error.ts';
+import { badInput, InputError, usageError } from '../../runs/input-error.ts';
 import { jsonFrom } from '../../runs/inputs/documents.ts';
 import { GivenRuns } from '../../runs/store/given-runs.ts';
 import { refuseForeign, writeOrRefuse } from '../../runs/store/results.ts';
@@ -67,6 +67,9 @@ The answer is no if
   - a run is weaker than the policy asks for: less depth, more faults left out, other limits, fewer schedules run;
   - an entry of the baseline has expired, or its check holds again.
 
+Give the tests the same files in FINALITY_GATE_POLICY and FINALITY_GATE_BASELINE. A failed test then exits with 0 only
+if the baseline accepts its failures.
+
 Only the same test of changed code takes a failure back; a repeat does not. If your CI system is not recognized, give each
 pipeline a FINALITY_JOB of its own. docs/guides/ci.md has complete examples.
 
@@ -98,6 +101,11 @@ function gate(given: GivenRuns, options: GateOptions): number {
   refuseForeign(options);
   if (writePolicy !== undefined) {
     const judging = runs.filter(({ record: { header } }) => header.kind !== 'command');
+    if (judging.length === 0)
+      throw badInput(
+        'these records are of commands that were refused before they judged anything, so no policy can be made from them',
+        'correct the command, and run it again',
+      );
     refuseUnfinished(judging);
     for (const run of judging) {
       const standing = standingOf(run, run.record.header.job);

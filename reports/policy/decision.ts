@@ -205,7 +205,7 @@ function objectionsOf(
 const distinct = (runs: readonly NamedRecord[]): number =>
   new Set(runs.map(({ record }) => questionOf(record.header))).size;
 
-const nothingAsked = ({ record: { header } }: NamedRecord): Evidence => ({
+export const nothingAsked = ({ record: { header } }: NamedRecord): Evidence => ({
   name: `${header.kind}${header.folder === undefined ? '' : ` in ${header.folder}`}, not in the policy`,
   kind: header.kind,
   runs: 1,
@@ -215,7 +215,7 @@ const nothingAsked = ({ record: { header } }: NamedRecord): Evidence => ({
 });
 
 /** Facts, efforts and checks that are missing, older or smaller than required. */
-function shortfalls(evidence: Evidence, { path, record }: NamedRecord): readonly Reason[] {
+export function shortfalls(evidence: Evidence, { path, record }: NamedRecord): readonly Reason[] {
   const { name: about, atLeast, effort = {}, checks } = evidence;
   /** A shard contains only the violations found so far; another reason says that it is a shard. */
   if (record.end?.conclusion === 'part') return [];
@@ -274,7 +274,7 @@ function perhaps(name: string, known: readonly string[]): string {
   return meant === undefined ? '' : ` (the nearest known name is "${meant}")`;
 }
 
-function ofRun(evidence: Evidence, run: GivenRun, baseline: Baseline, today: string): readonly Reason[] {
+export function ofRun(evidence: Evidence, run: GivenRun, baseline: Baseline, today: string): readonly Reason[] {
   const { path, record } = run;
   const reason = (answer: Reason['answer'], why: string): Reason => ({ about: evidence.name, run: path, answer, why });
   if (record.end === null)

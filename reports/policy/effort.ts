@@ -1,7 +1,7 @@
 /** How hard a run has tried, and in what that falls short of a policy. `plan-members.ts` classifies the options. */
 
 import { type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
-import { nearestText } from '../../properties/results/unknown-name.ts';
+import { misspeltName } from '../../properties/results/unknown-name.ts';
 import type { RunRecord } from '../run/index.ts';
 import { SHARE } from './member-efforts.ts';
 import { type Members, PLAN_MEMBERS } from './plan-members.ts';
@@ -71,7 +71,8 @@ export function weaknesses(asked: Effort, done: Effort): readonly string[] {
       if (value !== undefined) return isWeaker(value, bound) ? [`${name} is ${amountText(value)}, and ${demand}`] : [];
       /** The sentence about the depth says why the deeper levels are missing. */
       if (isShallower && (name.startsWith(SHARE) || name.startsWith('samples'))) return [];
-      return [`${name} ${demand}, and this run has none (${nearestText(name, Object.keys(known))})`];
+      const meant = misspeltName(name, Object.keys(known));
+      return [`${name} ${demand}, and this run has none${meant ? ` (the nearest known name is "${meant}")` : ''}`];
     });
   const lacking = (asked.with ?? []).filter((name) => done.with?.includes(name) !== true);
   const mayBeLeftOut = (fault: string): boolean =>

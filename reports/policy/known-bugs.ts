@@ -9,7 +9,7 @@ import { type Accepted, type Baseline, isOf } from './baseline.ts';
 
 const violationsIn = (record: RunRecord): RunRecord['checks'] =>
   checksOfRun(record).filter(({ verdict }) => verdict === 'violated');
-const targetOf = ({ header }: RunRecord): string => String(Object(header.plan).target);
+const targetOf = ({ header }: Pick<RunRecord, 'header'>): string => String(Object(header.plan).target);
 const concerns = (entry: Accepted, record: RunRecord): boolean =>
   Object(record.header.plan).role === 'hooks' && violationsIn(record).some((check) => isOf(entry, check));
 
@@ -33,6 +33,19 @@ export function entryFor({ accepted }: Baseline, check: Check, record: RunRecord
   const hasItsBugs = (entry: Accepted): boolean =>
     bugs.length > 0 && concerns(entry, record) && bugs.every((bug) => bugsKnownTo(entry, record).includes(bug));
   return accepted.find((entry) => isOf(entry, check)) ?? accepted.find(hasItsBugs);
+}
+
+/** Whether these entries may cover each bug of the check. Undefined unless the check shows a bug of hooks. */
+export function hasOnlyKnownBugs(
+  entries: readonly Accepted[],
+  check: Check,
+  header: RunRecord['header'],
+): boolean | undefined {
+  const shown = Object(header.plan).role === 'hooks' ? bugsOf([check]) : [];
+  if (shown.length === 0) return undefined;
+  return shown.every((bug) =>
+    entries.some(({ bugs }) => bugs === undefined || bugs[targetOf({ header })]?.includes(bug)),
+  );
 }
 
 const bugsBeyond = ({ bugs }: Accepted, record: RunRecord): readonly string[] =>

@@ -28,6 +28,10 @@ export type GivenRun = NamedRecord &
   Since & {
     readonly otherFiles?: OtherFiles;
     readonly gateRelease?: string;
+    /** Git refuses the gate's checkout, because it has another owner. */
+    readonly isRefusedByGit?: boolean;
+    /** A submodule that has files of the run, and that the gate's checkout lacks. */
+    readonly unfetchedSubmodule?: string | undefined;
     /** A test has given up its exit code for it. So it has failed, even if its record has no end. */
     readonly isPending?: boolean;
     /** If it has failed, only this job's gate can still say so. */
@@ -57,6 +61,10 @@ export function standingOf(run: GivenRun, job: Job | null): Standing {
   const isOfThisJob = job !== null && isSameJob(header.job, job);
   /** The steps of a job write reports and other files, so there only a named file makes a run outdated. */
   const changed = isOfThisJob ? run.changed : [...new Set([...run.changed, ...(repository?.changed ?? [])])];
+  if (run.unfetchedSubmodule !== undefined) {
+    const why = `${path} names files of the submodule ${run.unfetchedSubmodule}, which is not fetched here: run "git submodule update --init --recursive" before the gate`;
+    return { kind: 'outdated', why };
+  }
   if (changed.length > 0) {
     const advice = run.changed.length > 0 ? '' : ', and let git ignore what builds and tests write';
     return { kind: 'outdated', why: `${haveChanged(changed)} ${path}: run it again${advice}` };
@@ -72,7 +80,7 @@ export function standingOf(run: GivenRun, job: Job | null): Standing {
         ? 'Without git, its code cannot be compared'
         : 'Neither its target nor --sources names a tracked file';
     const why = `${path} is of ${jobText(header.job)}, and this is ${jobText(job)}. ${obstacle}: run it in this job, or give both the same FINALITY_JOB`;
-    return { kind: 'foreign', why };
+    return { kind: 'foreign', why: repository === undefined ? `${why}. ${ownerAdvice(run)}` : why };
   }
   const { role, only } = Object(header.plan);
   if (role === 'effects' && Array.isArray(only) && header.build !== 'files')
@@ -87,10 +95,34 @@ export function standingOf(run: GivenRun, job: Job | null): Standing {
   return { kind: 'unidentified', why };
 }
 
+/** The gate cannot see why another job had no git. */
+function ownerAdvice({ isRefusedByGit }: GivenRun): string {
+  const remedy = "add the checkout to git's setting safe.directory";
+  return isRefusedByGit === true
+    ? `Git refuses this checkout, because it has another owner: ${remedy}`
+    : `If git has refused the checkout of another owner, as in a container, ${remedy}`;
+}
+
 /** What a yes does not cover. */
-export function caveatsOf({ absent, repository }: GivenRun): readonly string[] {
-  const notHere = absent.length === 0 ? [] : [`not here to be compared: ${absent.join(', ')}`];
-  if (repository === undefined)
-    return [...notHere, 'without git, the gate has not seen other files than those that the run names'];
-  return repository.changed.length === 0 ? notHere : [...notHere, `${haveChanged(repository.changed)}, in this job`];
+export function caveatsOf(run: GivenRun): readonly string[] {
+  const { absent, record } = run;
+  const { kind, build, program } = record.header;
+  const namesNoProgram = kind === 'conformance' && build !== 'files' && program?.length === 0;
+  return [
+    ...(absent.length === 0 ? [] : [`not here to be compared: ${absent.join(', ')}`]),
+    ...caveatsOfRepository(run),
+    ...(namesNoProgram
+      ? [
+          'the run names no file of its program, so a change of the program within a job goes unnoticed (name the files with --sources, or the option sources)',
+        ]
+      : []),
+  ];
+}
+
+function caveatsOfRepository(run: GivenRun): readonly string[] {
+  const { repository, isRefusedByGit } = run;
+  if (repository !== undefined)
+    return repository.changed.length === 0 ? [] : [`${haveChanged(repository.changed)}, in this job`];
+  const unseen = 'without git, the gate has not seen other files than those that the run names';
+  return [isRefusedByGit === true ? `${unseen}. ${ownerAdvice(run)}` : unseen];
 }

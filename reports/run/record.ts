@@ -53,7 +53,7 @@ export interface RunHeader {
   readonly build: Build;
   /** Absent without git, if the record is not stored, and before version 5. */
   readonly code?: Code | undefined;
-  /** It ran under `FINALITY_GATED`, so a failure may not have ended its job. */
+  /** A CI gate was to follow, so a failure may not have ended its job. */
   readonly isGated?: true | undefined;
   /** Everything that the result depends on, as JSON: equal plans give equal results. */
   readonly plan: unknown;

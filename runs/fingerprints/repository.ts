@@ -1,5 +1,5 @@
 /** Where this process works in its repository: the same text in every clone, so it tells the services of a monorepo apart on any machine. */
-import { spawnSync } from 'node:child_process';
+import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 
@@ -30,12 +30,17 @@ export function folderInRepository(here = process.cwd()): string | undefined {
   return inside === '' ? undefined : inside.split(sep).join('/');
 }
 
-/** What git prints, or undefined if it fails. It neither refreshes the index nor fetches. */
-export function git(root: string, args: readonly string[], input = ''): string | undefined {
+/** It neither refreshes the index nor fetches. */
+export function runGit(root: string, args: readonly string[], input = ''): SpawnSyncReturns<string> {
   /** A hook of git gets these, and they would also apply to a submodule. */
   const { GIT_DIR: _folder, GIT_WORK_TREE: _tree, GIT_INDEX_FILE: _index, ...inherited } = process.env;
   const env = { ...inherited, GIT_OPTIONAL_LOCKS: '0', GIT_NO_LAZY_FETCH: '1' };
-  const { status, stdout } = spawnSync('git', args, { cwd: root, env, input, encoding: 'utf8', maxBuffer: 2 ** 29 });
+  return spawnSync('git', args, { cwd: root, env, input, encoding: 'utf8', maxBuffer: 2 ** 29 });
+}
+
+/** What git prints, or undefined if it fails. */
+export function git(root: string, args: readonly string[], input = ''): string | undefined {
+  const { status, stdout } = runGit(root, args, input);
   return status === 0 ? stdout : undefined;
 }
 

@@ -23,6 +23,12 @@ const QUOTED = /\\(.)|'([^']*)'|"((?:\\.|[^"\\])*)"/gs;
 /** A run changes the file to which it writes. Quoted text is matched too, so that a `>` in it is passed over. */
 const REDIRECTION = new RegExp(`(${WORD.source})|>+&?\\s*${WORD.source}`, 'gs');
 
+const SHELL = /(^|\/)(ba|da|a|k|z)?sh$/;
+const PRINTS_FOLDER = /\$\(pwd( -[LP])?\)|`pwd`/g;
+/** `$NAME`, `${NAME}` and `${NAME:-fallback}`. */
+const VARIABLE = /\$(?:(\w+)|\{(\w+)(?::?-([^}]*))?\})/g;
+const STATE = /\.(jsonl|ndjson|log|db|sqlite\d?|lock|pid)$/i;
+
 const MOST_BYTES = 2 ** 20;
 
 /** `start`: the command that starts a sink behind a URL. */
@@ -42,23 +48,50 @@ export function filesOfFile(path: string, commands: readonly string[]): TargetFi
 
 /** The words that are a file, also as in `--config=sink.json` and `-m app.sink`. The command runs in `cwd`, seen from `here`. */
 export function filesOfCommand(command: string, here = '.', cwd = '.'): TargetFiles {
-  const pathIn = (from: string, word: string): string => {
-    const filled = word.replaceAll('{here}', () => resolve(here));
-    return isAbsolute(filled) || from === '.' ? filled : join(from, filled);
-  };
-  const words = wordsOf(command.replace(REDIRECTION, '$1'));
-  const named = new Set<string>();
-  let folder = pathIn(here, cwd);
-  for (const [at, word] of words.entries()) {
-    if (words[at - 1] === 'cd') folder = pathIn(folder, word);
-    const modules = words[at - 1] === '-m' ? ['.py', '/__main__.py'].map((end) => word.replaceAll('.', '/') + end) : [];
-    const classPath = /^(-cp|--?class-?path)$/.test(words[at - 1] ?? '') ? word.split(':') : [];
-    for (const name of [word, word.replace(/^[^=]*=/, ''), ...modules, ...classPath]) named.add(pathIn(folder, name));
-  }
-  const files = [...named].filter(isOwn);
-  const isElsewhere = words.some((word) => STARTS_ELSEWHERE.test(word));
+  const words = wordsWithPaths(command, here, pathIn(here, cwd, here), new Map());
+  const files = [...new Set(words.flatMap(({ paths }) => paths))].filter(isOwn);
+  const isElsewhere = words.some(({ word }) => STARTS_ELSEWHERE.test(word));
   return { files, program: isElsewhere ? [] : files.filter((path) => !DATA.test(path) && !INSTALLED.test(path)) };
 }
+
+function pathIn(folder: string, word: string, here: string): string {
+  const filled = word.replaceAll('{here}', () => resolve(here));
+  return isAbsolute(filled) || folder === '.' ? filled : join(folder, filled);
+}
+
+interface Word {
+  readonly word: string;
+  /** What the word may stand for. */
+  readonly paths: readonly string[];
+}
+
+/** Reads a command as its shell will: it follows `cd`, fills in variables, and enters the argument of `sh -c`. It opens no script. */
+function wordsWithPaths(command: string, here: string, start: string, assigned: Map<string, string>): readonly Word[] {
+  const written = wordsOf(command.replace(PRINTS_FOLDER, () => `\${PWD}`).replace(REDIRECTION, '$1'));
+  let folder = start;
+  const variableNamed = (name: string): string | undefined =>
+    name === 'PWD' ? resolve(folder) : (assigned.get(name) ?? process.env[name]);
+  return written.flatMap((text, at): readonly Word[] => {
+    const previous = written[at - 1] ?? '';
+    const isScript = /^-[a-z]*c[a-z]*$/.test(previous) && written.slice(0, at).some((each) => SHELL.test(each));
+    const inner = isScript ? wordsWithPaths(text, here, folder, assigned).map(withoutState) : [];
+    const word = text
+      .replace(/^~(?=\/)/, '$HOME')
+      .replace(VARIABLE, (all, bare, braced, fallback) => variableNamed(bare ?? braced) || (fallback ?? all));
+    const [, variable, value = ''] = /^(\w+)=(.*)$/s.exec(word) ?? [];
+    if (variable !== undefined && !isScript) assigned.set(variable, value);
+    if (previous === 'cd') folder = pathIn(folder, word, here);
+    const modules = previous === '-m' ? ['.py', '/__main__.py'].map((end) => word.replaceAll('.', '/') + end) : [];
+    const classPath = /^(-cp|--?class-?path)$/.test(previous) ? word.split(':') : [];
+    const paths = [word, word.replace(/^[^=]*=/, ''), ...modules, ...classPath].map((name) =>
+      pathIn(folder, name, here),
+    );
+    return [word === text ? { word, paths } : withoutState({ word, paths }), ...inner];
+  });
+}
+
+/** A named file must not change during the run. So a variable or `sh -c` is how a command mentions a file that the program writes. */
+const withoutState = ({ word, paths }: Word): Word => ({ word, paths: paths.filter((path) => !STATE.test(path)) });
 
 export function wordsOf(command: string): readonly string[] {
   return (command.match(WORD) ?? []).map((word) =>

@@ -8,6 +8,7 @@ import { type Cause, causesOf, isSameCause } from '../../reports/explanation/cau
 import { type Check, oneLine } from '../../reports/index.ts';
 import { causeMessage, openMessages, withOptionNames } from '../../reports/text/test-failure.ts';
 import { InputError } from '../input-error.ts';
+import { KEEPS_ITS_VERDICT, type Ruling } from '../store/gating.ts';
 import { ConformanceRun } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { optionsInProject, targetInProject } from './project-paths.ts';
@@ -26,6 +27,8 @@ export interface Test {
 interface Verdict {
   readonly is: 'passed' | 'skipped' | 'failed';
   readonly text: string;
+  /** Of a failed test. */
+  readonly checks?: readonly Check[];
 }
 
 const FAKE_TIMERS =
@@ -51,6 +54,7 @@ export class SuiteTests {
   private readonly explained: { readonly cause: Cause; readonly test: Test }[] = [];
   /** Some case or schedule has held, or has shown a violation. */
   private hasVerdict = false;
+  private hasThrown = false;
   private begun: { readonly run: ConformanceRun; readonly suite: SuiteInPieces } | undefined;
 
   constructor(role: RoleName, target: AnyTarget, options: ConformanceOptions, tests: readonly Test[]) {
@@ -65,28 +69,38 @@ export class SuiteTests {
 
   /** Throws if the test fails, and returns why it is skipped. A retry gets the first verdict, or it could hide a race. */
   async run(test: Test, place: SuitePlace): Promise<string | undefined> {
-    const { is, text } = this.verdicts.get(test) ?? (await this.judged(test, place).catch(inTermsOfOptions));
+    const {
+      is,
+      text,
+      checks = [],
+    } = this.verdicts.get(test) ?? (await this.judged(test, place).catch(inTermsOfOptions));
     if (is !== 'failed') return is === 'skipped' ? text : undefined;
-    if (this.leaveToGate()) return `left to the gate: ${text.split('\n', 1)[0]}`;
+    const ruling = this.ruling(checks);
+    const { kind } = ruling;
+    if (kind === 'accepted by the baseline' || kind === 'left to the gate') return `${kind}: ${text.split('\n', 1)[0]}`;
+    this.hasThrown = true;
     const own = this.explained.find((each) => each.test === test);
-    throw testFailure(text, own && framesOf(own.cause));
+    const remark = ruling.kind === 'refused' && ruling.isUnreadable ? `\n\n${ruling.why}` : '';
+    throw testFailure(`${text}${remark}`, own && framesOf(own.cause));
   }
 
-  /** Throws if the suite would be green without a verdict. Returns what its pass does not cover. */
+  /** Throws if the suite would be green without a verdict, or with a record that the CI gate will refuse. Returns what its pass does not cover. */
   conclude(): string | undefined {
     const verdicts = [...this.verdicts.values()];
     if (verdicts.every(({ is }) => is === 'skipped'))
       throw testFailure(`nothing was judged: ${verdicts.at(-1)?.text ?? 'no case was run'}`);
-    if (!this.hasVerdict && !this.leaveToGate())
-      throw testFailure(`nothing was judged: see the test ${this.tests[0]?.id}`);
+    if (!this.hasVerdict) throw testFailure(`nothing was judged: see the test ${this.tests[0]?.id}`);
+    const ruling = this.hasThrown ? KEEPS_ITS_VERDICT : this.ruling();
+    if (ruling.kind === 'refused') throw testFailure(ruling.why);
     if (this.begun === undefined || verdicts.some(({ is }) => is === 'failed')) return undefined;
     const { run, suite } = this.begun;
     const { unseen } = run.described(suite.result(run.shown));
     return unseen.map((line) => `Not tested: ${withOptionNames(line)}.`).join('\n') || undefined;
   }
 
-  private leaveToGate(): boolean {
-    return this.options.store === true && this.begun?.run.record?.leaveToGate() === true;
+  private ruling(ofTest?: readonly Check[]): Ruling {
+    const stored = this.options.store === true ? this.begun?.run.record : undefined;
+    return stored?.ruling(ofTest) ?? KEEPS_ITS_VERDICT;
   }
 
   private async judged(test: Test, place: SuitePlace): Promise<Verdict> {
@@ -120,7 +134,7 @@ export class SuiteTests {
     const problems = [...causesOf(checks).map((cause) => this.explanationOf(cause, test)), ...openMessages(checks)];
     /** A timer that never fires can show as any failure: a missing response, a missing retry, or a start that does not end. */
     const hints = areTimersFake() ? [FAKE_TIMERS] : [];
-    if (problems.length > 0) return { is: 'failed', text: [...problems, ...hints].join('\n\n') };
+    if (problems.length > 0) return { is: 'failed', text: [...problems, ...hints].join('\n\n'), checks };
     if (checks.some(({ verdict }) => verdict === 'held')) return { is: 'passed', text: '' };
     const [first] = checks;
     return {

@@ -3,9 +3,7 @@
 import { hostname } from 'node:os';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { attempt } from '../../io/launch/tree.ts';
 import {
-  baselineSchema,
   type Decision,
   type GivenRun,
   isExcused,
@@ -16,18 +14,18 @@ import {
   type Since,
 } from '../../reports/index.ts';
 import type { Code } from '../../reports/run/identity.ts';
-import { namesIn } from '../files.ts';
 import { comparedPaths, otherFilesOf, since } from '../fingerprints/asked-files.ts';
-import { isOurs } from '../fingerprints/own-files.ts';
+import { isOfAnotherOwner, unfetchedSubmodules } from '../fingerprints/git-obstacles.ts';
 import { checkoutRoot, folderInRepository, isTracked, repositoryRoot } from '../fingerprints/repository.ts';
 import { isBelow } from '../fingerprints/target-files.ts';
 import { changesBetween, codeAt } from '../fingerprints/work-tree.ts';
-import { jsonFrom } from '../inputs/documents.ts';
 import { VERSION } from '../version.ts';
+import { baselinesIn } from './folder-baselines.ts';
 import { currentJob } from './job.ts';
 import { keepPending, type Pending, pendingRecords, removePending } from './pending.ts';
 import { envelopeOf, readRun, runFrom } from './run-file.ts';
 import { RUNS, runsKept } from './run-folders.ts';
+import { removeVerdicts } from './verdicts.ts';
 
 const isCopyOf = (one: NamedRecord) => (other: NamedRecord) => isDeepStrictEqual(one.record, other.record);
 
@@ -35,6 +33,7 @@ export class GivenRuns {
   readonly job = currentJob();
   /** Those of the command line. */
   readonly named: readonly GivenRun[];
+  private readonly root = repositoryRoot();
   private readonly policyFolder: string;
   private readonly pending: readonly (Pending & NamedRecord)[];
   /** By the root of a repository, so that git looks at each only once. */
@@ -63,6 +62,7 @@ export class GivenRuns {
 
   /** A failure is no longer pending once its own gate has judged it, or another one has accepted it. */
   settle({ answer }: Decision): void {
+    if (answer === 'yes') removeVerdicts(this.named);
     for (const each of this.pending)
       if (answer === 'yes' || this.named.some(isCopyOf(each))) removePending(each);
       else keepPending(each);
@@ -108,12 +108,22 @@ export class GivenRuns {
       changed: [...changed, ...absent.filter(isRemoved)],
       absent: absent.filter((file) => !isRemoved(file)),
       repository,
+      isRefusedByGit: repository === undefined && this.root !== undefined && isOfAnotherOwner(this.root),
+      unfetchedSubmodule: this.unfetchedAmong(changed.map((file) => join(folder, file))),
       otherRelease,
       gateRelease: VERSION,
       otherFiles: otherFilesOf(record, this.policyFolder),
       isPending,
       isLeftToGate: job === null ? isPending : isGated && isSameJob(job, this.job),
     };
+  }
+
+  /** `paths`: from the root of the repository. */
+  private unfetchedAmong(paths: readonly string[]): string | undefined {
+    if (this.root === undefined || paths.length === 0) return undefined;
+    return unfetchedSubmodules(this.root).find((submodule) =>
+      paths.some((path) => `${path}/`.startsWith(`${submodule}/`)),
+    );
   }
 
   private inRepository({ path, record }: NamedRecord): Since['repository'] {
@@ -138,10 +148,6 @@ export class GivenRuns {
 function isExcusedInItsFolder(run: GivenRun, others: readonly GivenRun[], today: string): boolean {
   const { folder } = run.record.header;
   if (folder === folderInRepository()) return false;
-  const place = join(checkoutRoot(), folder ?? '');
-  return namesIn(place)
-    .map((name) => join(place, name))
-    .filter((path) => isOurs(path))
-    .flatMap((path) => attempt(() => jsonFrom(path, baselineSchema)) ?? [])
-    .some((baseline) => isMerged(run, others) || isExcused(run, baseline, today));
+  const baselines = baselinesIn(join(checkoutRoot(), folder ?? ''));
+  return baselines.some((baseline) => isMerged(run, others) || isExcused(run, baseline, today));
 }

@@ -2,6 +2,7 @@
  * The job of a CI system that this process belongs to. `FINALITY_JOB` says it where the system does not, and where several jobs belong
  * together: one that tests, and one that gates.
  */
+import { existsSync } from 'node:fs';
 import type { Job } from '../../reports/index.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -41,5 +42,24 @@ export function jobOf(environment: Environment): Job | null {
 
 export const currentJob = (): Job | null => jobOf(process.env);
 
-/** Whether a later `finality gate` decides, so that a verdict which is in a record need not end the job. Any unclear value means no. */
-export const isGated = (): boolean => /^(true|1|yes|on)$/i.test(process.env.FINALITY_GATED?.trim() ?? '');
+/** The paths of the policy and the baseline that the gate will use. */
+export interface GateFiles {
+  readonly policy: string | undefined;
+  readonly baseline: string | undefined;
+}
+
+/** Undefined if the test was given neither file. The action of 0.8.0 sets `FINALITY_POLICY` for itself, so that name is taken. */
+export function gateFiles(): GateFiles | undefined {
+  const { FINALITY_GATE_POLICY: policy, FINALITY_GATE_BASELINE: baseline, FINALITY_VERDICTS: ofAction } = process.env;
+  /** A container may get the variables of the action without its files. */
+  if (ofAction && !existsSync(ofAction)) return undefined;
+  return policy || baseline ? { policy: policy || undefined, baseline: baseline || undefined } : undefined;
+}
+
+/** Whether a later `finality gate` judges the record of this test. Any unclear value of `FINALITY_GATED` means no. */
+export function isGated(): boolean {
+  const { FINALITY_GATED: said, FINALITY_VERDICTS: ofAction } = process.env;
+  /** The action sets the variable, so a line that has unset it wants no gate. */
+  if (said === undefined) return !ofAction && gateFiles() !== undefined;
+  return /^(true|1|yes|on)$/i.test(said.trim());
+}

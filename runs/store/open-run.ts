@@ -2,7 +2,6 @@
  * A RUN while it goes on. Its file gets a line for every piece of work that is done, at once, so that a kill costs at most the line that
  * was being written. Once the run has ended, the file is replaced by the whole record.
  */
-import { randomUUID } from 'node:crypto';
 import { closeSync, existsSync, ftruncateSync, lstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
@@ -35,10 +34,10 @@ import { badInput } from '../input-error.ts';
 import { isStoppedByHand } from '../interrupt.ts';
 import { notice } from '../notices.ts';
 import { VERSION } from '../version.ts';
+import { Gating, KEEPS_ITS_VERDICT, type Ruling, type WrittenRun } from './gating.ts';
 import { currentJob, isGated } from './job.ts';
 import { nameOf, newRecord } from './new-record.ts';
 import { keepDisplaced, killedRun, removeNeverBegun, removeRefused, settled } from './other-records.ts';
-import { leavePending } from './pending.ts';
 import { envelopePath, RUNS } from './run-folders.ts';
 import { hasItsOwnRecord, isRecorded } from './started-command.ts';
 
@@ -104,9 +103,8 @@ export class OpenRun implements Journal {
   private descriptor: number | undefined;
   private reason: string | undefined;
   /** The whole record, once it is written. */
-  private text: string | undefined;
-  /** Its name among the failures that are left to the gate. */
-  private pendingName: string | undefined;
+  private whole: RunRecord | undefined;
+  private readonly gating = new Gating();
 
   /** `known`: units that others did, on the code that `begun` names. */
   constructor(begun: RunHeader, { events, resume = false, store = true }: RunPlace, known?: readonly RunUnit[]) {
@@ -149,15 +147,14 @@ export class OpenRun implements Journal {
     return this.file !== '' && this.reason === undefined;
   }
 
-  /** Whether a gate will read this record, so that a failure need not end the job. Until the run ends, it reads it as unfinished. */
-  leaveToGate(): boolean {
-    if (!isGated() || !this.isWritten) return false;
-    this.pendingName ??= `${nameOf(this.header)}.${randomUUID().slice(0, 8)}`;
-    const text = this.text ?? `${headerLine(this.header)}\n`;
-    const isLinked = currentJob() === null && !this.isNamed;
-    const obstacle = leavePending(this.pendingName, isLinked ? { linkTo: this.file } : { text });
-    if (obstacle !== undefined) notice(`FINALITY_GATED: this test fails by itself, since ${obstacle}`);
-    return obstacle === undefined;
+  /** What a CI gate that follows means for the exit code. `part`: the checks of one failed test of a suite. */
+  ruling(part?: readonly Check[]): Ruling {
+    const hasResult = part !== undefined || this.whole !== undefined;
+    return this.isWritten && hasResult ? this.gating.rule(this.written, part) : KEEPS_ITS_VERDICT;
+  }
+
+  private get written(): WrittenRun {
+    return { header: this.header, record: this.whole, storedPath: this.isNamed ? undefined : this.file };
   }
 
   /** For a run that cannot know whether it will come to its end. Until then it counts as missing, and a whole run replaces it. */
@@ -224,12 +221,12 @@ export class OpenRun implements Journal {
       return;
     }
     this.reason = undefined;
-    this.text = text;
-    isRecorded(() => this.leaveToGate());
+    this.whole = record;
+    isRecorded(() => this.ruling());
     if (this.isStored) removeNeverBegun(record);
     if (!lstatSync(this.file).isFile()) return;
     if (!this.isNamed) this.file = settled(this.file, this.header, text);
-    if (this.pendingName !== undefined) this.leaveToGate();
+    this.gating.ended(this.written);
     writeWhole(envelopePath(this.file), envelopeJson(this.envelope));
   }
 

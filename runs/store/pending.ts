@@ -1,5 +1,6 @@
 /**
- * Failures that tests have left to the CI gate. A test cannot know in which folder the gate will run, or which records it will be given.
+ * Failures that tests have left to the CI gate, in a pipeline that sets `FINALITY_GATED` and gives its tests no policy.
+ * Such a test cannot know in which folder the gate will run, or which records it will be given.
  * So before it gives up its exit code, it puts its record where every gate of the workspace looks:
  * - into `.finality/pending` at the root, which containers share and artifacts carry to a later job;
  * - into the folder for temporary files, which outlasts a `rm -rf .finality` between the test and the gate.

@@ -6,10 +6,13 @@ import { writeFileSync } from 'node:fs';
 import type { Named, RunHeader, RunRecord } from '../../reports/index.ts';
 /** Not by way of its index, which loads every report. */
 import { runLines } from '../../reports/run/lines.ts';
+import { EXIT } from '../exit.ts';
 import { writeWhole } from '../files.ts';
 import { isFile, nameOfFile } from '../fingerprints/target-files.ts';
+import { notice } from '../notices.ts';
 import { concealingArguments } from '../secrets.ts';
 import { VERSION } from '../version.ts';
+import type { Ruling } from './gating.ts';
 import { currentJob } from './job.ts';
 import { commandOf, JUDGING_COMMANDS } from './judging-commands.ts';
 import { nameOf, newRecord } from './new-record.ts';
@@ -21,7 +24,7 @@ const ADDS_UP = /^(runs merge|campaign collect)$/;
 /** Codes below say what a run came to. */
 const LEAST_REFUSAL = 64;
 
-let leaveToGate: (() => boolean) | undefined;
+let rulingOfRun: (() => Ruling) | undefined;
 let started: { readonly path: string; readonly record: RunRecord } | undefined;
 
 export function startCommand(args: readonly string[]): void {
@@ -58,19 +61,27 @@ export function hasItsOwnRecord(): readonly Named[] | undefined {
   return about;
 }
 
-/** Its result is in a record now. `leave` hands that to the gate, and says whether a gate will read it. */
-export function isRecorded(leave: () => boolean): void {
-  leaveToGate = leave;
+/** The result of the command is in a record now. */
+export function isRecorded(ruling: () => Ruling): void {
+  rulingOfRun = ruling;
 }
 
-/**
- * `code`: what the command came to. Returns what the process exits with: under `FINALITY_GATED` a verdict does not end a script of a CI job,
- * because a later `finality gate` judges the record. Whatever left no record for the gate still ends it.
- */
+/** `code`: what the command came to. Returns what the process exits with, which differs only if a CI gate will judge the record. */
 export function endCommand(code: number): number {
   refuse(code);
-  const isFailedVerdict = code !== 0 && code < LEAST_REFUSAL;
-  return isFailedVerdict && leaveToGate?.() === true ? 0 : code;
+  const ruling = code < LEAST_REFUSAL ? rulingOfRun?.() : undefined;
+  switch (ruling?.kind) {
+    case 'accepted by the baseline':
+      notice('The baseline accepts these failures, so the command exits with 0.');
+      return EXIT.held;
+    case 'left to the gate':
+      return EXIT.held;
+    case 'refused':
+      notice(ruling.why);
+      return code === EXIT.held ? EXIT.violated : code;
+    default:
+      return code;
+  }
 }
 
 function refuse(code: number): void {

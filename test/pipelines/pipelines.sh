@@ -8,7 +8,7 @@
 # `wants EXIT[|EXIT] PATTERN command…` runs a command and compares its exit code, and what it prints, with what a user expects (-: anything).
 HERE=$(cd "$(dirname "$0")/../.." && pwd)
 export FINALITY_COMMAND=${FINALITY_COMMAND:-$HERE/dist/bin/finality.js}
-unset CI FINALITY_JOB FINALITY_GATED ${!GITHUB_*} ${!GITLAB_*} ${!CI_*}
+unset CI FINALITY_JOB FINALITY_VERDICTS ${!FINALITY_GATE*} ${!GITHUB_*} ${!GITLAB_*} ${!CI_*}
 export FINALITY_CI=none PYTHONDONTWRITEBYTECODE=
 finality() { node "$FINALITY_COMMAND" "$@"; }
 export -f finality
@@ -82,7 +82,7 @@ monorepo_as_a_worktree() { git init -q main; cd main; sink; git add .; git -c us
 monorepo_shared_library_changed() { git init -q .; mkdir -p lib a; sink lib/core.py; printf 'import sys, runpy\nsys.path.insert(0, "../lib")\nrunpy.run_path("../lib/core.py", run_name="__main__")\n' > a/sink.py; cd a; tests; policy; wants 0 yes gates; breaks True ../lib/core.py; wants 2 changed gates; }
 
 # --- failures that are left to the gate
-# The job of the recipe for GitLab.
+# A job of GitLab that gives its tests no policy.
 gated() { export FINALITY_GATED=true GITLAB_CI=true CI_PIPELINE_ID=1 CI_JOB_ID=1 CI_PROJECT_DIR=$PWD; }
 fails_in() { mkdir -p "$1"; (cd "$1"; sink; breaks; wants "${2:-0}" - tests); }
 left_in_a_subfolder() { before; gated; tests; fails_in services/b; wants 1 CEF-TIM-06 gates; wants 1 CEF-TIM-06 gate latest; }
@@ -107,8 +107,25 @@ left_unfinished_beside_a_baseline() { git init -q .; before; gated; fails_in b; 
   echo '{ "format": "composite-finality/baseline", "version": 1, "accepted": [] }' > b/b.json; tests; wants 2 'no end' gates; }
 not_left_without_a_repository_and_a_job() { rm -rf .git; sink; breaks; FINALITY_GATED=true wants 1 'by itself.*FINALITY_JOB' finality test sink "$S" $ONE; }
 not_left_if_the_variable_is_false() { FINALITY_GATED=false fails_in . 1; }
+not_left_if_it_could_not_run() { before; gated; echo 'raise SystemExit(1)' > sink.py; wants 3 - tests; wants 2 'could not run' gates; }
+
+# --- tests that are given the policy and the baseline
+given() { export FINALITY_JOB=1 FINALITY_GATE_POLICY=$PWD/p.json FINALITY_GATE_BASELINE=${1:+$PWD/$1}; }
+given_no_baseline() { before; given; wants 0 - tests; breaks; wants 1 - tests; FINALITY_GATED=true wants 1 - tests; wants 1 CEF-TIM-06 gates; }
+given_a_baseline() { known; given b.json; wants 0 'baseline accepts' finality test sink "$S" $ONE; wants 0 yes gates --baseline b.json; FINALITY_GATED=false wants 1 - tests; }
+given_a_baseline_for_another_bug() { known; given b.json; sed -i 's/^            if value != "EMPTY":/&\n                value = "COMMIT"/' sink.py; wants 1 'will refuse' finality test sink "$S" $ONE timer-log-abort; }
+given_an_expired_baseline() { known 2001-01-01; given b.json; wants 1 'accepted only until' finality test sink "$S" $ONE; }
+given_a_baseline_that_is_not_there() { known; given c.json; wants 1 'cannot be read.*c.json' finality test sink "$S" $ONE; }
+given_a_baseline_and_no_sink() { known; given b.json; echo 'raise SystemExit(1)' > sink.py; wants 3 - tests; }
+given_to_shards() { known; given; wants 1 - tests "$S" --shard 1/2; rm -rf .finality; given b.json; for i in 1 2; do wants 0 - tests "$S" --shard $i/2; done; wants 0 accepts finality runs merge .finality/runs; wants 0 yes gates --baseline b.json; }
+given_a_policy_and_a_smaller_run() { before; given; wants 0 held finality test sink "$S" --case timer-log-abort; tests; wants 0 yes gates; }
+policy_of_a_refused_command() { finality lint absent.json; wants 65 refused finality gate latest --write-policy p.json; wants 1 - test -e p.json; }
 
 # --- which code was tested
+file_is_named_through_the_shell() { export FINALITY_JOB=1; for T in 'stdio:python3 "$PWD/sink.py"' 'stdio:sh -c "cd . && exec python3 sink.py"'; do rm -rf .finality; sink; tests "$T"; policy; wants 0 yes gates; breaks; wants 2 'sink.py has changed' gates; done; }
+no_file_is_named() { export FINALITY_JOB=1; sink; tests 'stdio:python3 $(ls *.py)'; policy; wants 0 'names no file.*--sources' gates; }
+checkout_of_another_owner() { before; commits; chown 65534 . .git; export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1 FINALITY_JOB=1; tests; wants 0 'Git refuses.*safe.directory' gates; export FINALITY_JOB=2; wants 2 'Git refuses.*safe.directory' gates; chown 0 . .git; wants 2 safe.directory gates; }
+submodule_is_not_fetched() { git init -q "$LOGS/lib"; (cd "$LOGS/lib"; touch core.py; commits); git -c protocol.file.allow=always submodule -q add "$LOGS/lib" lib; before; tests "$S" --sources lib; wants 0 yes gates; git submodule -q deinit lib; wants 2 'submodule lib, which is not fetched' gates; }
 settings_change() { before; echo 1 > settings.json; tests; echo 2 > settings.json; sees_change_of settings.json; commits; sees_change_of settings.json; echo 1 > settings.json; wants 0 yes gates; }
 test_writes_a_database() { git init -q .; sink; tests 'stdio:touch pay.db && python3 sink.py'; policy; wants 2 'pay.db has changed.*git ignore' gates; }
 tested_file_is_deleted_in_the_job() { before; export FINALITY_JOB=1; tests; rm sink.py; wants 2 'sink.py has changed' gates; }
@@ -247,7 +264,7 @@ document_changes_after_its_lint() { cp "$HERE/examples/invoice-strict.composite.
 comparison_where_a_case_no_longer_runs() { sink; many --events a.ndjson > /dev/null 2>&1; finality test sink "$S" $ONE --events b.ndjson > /dev/null 2>&1; wants 2 timer-log-empty finality runs diff a.ndjson b.ndjson; wants 0 . finality runs diff b.ndjson a.ndjson; }
 report_of_a_killed_run_is_red() { before; tests; sed -i '$d' "$(record)"; wants 0 '<(error|failure)' finality report "$(record)" --format junit; }
 
-all=$(sed -n 's/^\([a-z_]*\)() {.*/\1/p' "$0" | sed -n '/^one_of_three_databases_fails$/,$p' | grep -vx 'gated\|fails_in\|services\|record\|shards\|whole\|unprivileged\|edit\|known\|slow\|many\|starts_many\|still_running\|hides')
+all=$(sed -n 's/^\([a-z_]*\)() {.*/\1/p' "$0" | sed -n '/^one_of_three_databases_fails$/,$p' | grep -vx 'gated\|given\|fails_in\|services\|record\|shards\|whole\|unprivileged\|edit\|known\|slow\|many\|starts_many\|still_running\|hides')
 ROOT=$(mktemp -d); chmod 755 "$ROOT"; trap 'rm -rf "$ROOT"' EXIT
 export TMPDIR=$ROOT/tmp; mkdir -m 1777 "$TMPDIR"
 count=0

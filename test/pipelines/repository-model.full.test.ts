@@ -4,16 +4,29 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { namesIn } from '../../runs/files.ts';
 import { COMMAND } from '../command.ts';
 import { repository } from '../repository.ts';
-import { ASKED, FILES, FOLDERS, histories, type Job, outcomeOf, type State, statesOf } from './repository-model.ts';
+import {
+  ASKED,
+  cacheKeyOf,
+  FILES,
+  FOLDERS,
+  histories,
+  type Job,
+  outcomeOf,
+  type State,
+  statesOf,
+} from './repository-model.ts';
 
 const TEST = ['test', 'sink', 'stdio:python3 sink.py', '--case', 'cas-lost-to-abort'];
-/** With FAILS, it takes a lost CAS for COMMIT. */
-const SINK = readFileSync(new URL('../../starters/sink.py', import.meta.url), 'utf8').replace(
-  /^( *)value = self.understood\(child, answer\) if answer.*/gm,
-  '$&\n$1value = "COMMIT" if os.environ.get("FAILS") else value',
-);
+/** RESULT makes it take a lost CAS for COMMIT, or end at its start. */
+const SINK = readFileSync(new URL('../../starters/sink.py', import.meta.url), 'utf8')
+  .replace(
+    /^( *)value = self.understood\(child, answer\) if answer.*/gm,
+    '$&\n$1value = "COMMIT" if os.environ.get("RESULT") == "fails" else value',
+  )
+  .replace(/^if __name__/m, 'if os.environ.get("RESULT") == "cannot run":\n    sys.exit(1)\n$&');
 
 function greenJobsOf(history: readonly Job[]): readonly boolean[] {
   const { root, write, remove, commit } = repository();
@@ -30,23 +43,51 @@ function greenJobsOf(history: readonly Job[]): readonly boolean[] {
   for (const folder of ASKED) expect(succeeds(TEST, folder)).toBe(true);
   expect(succeeds(['gate', ...records(), '--write-policy', 'policy.json'])).toBe(true);
 
-  return history.map(({ keepsRecords, isGated, steps }, job) => {
-    const variables = { FINALITY_JOB: `job ${job}`, FINALITY_GATED: String(isGated) };
+  const versions = Object.fromEntries(FILES.map((file) => [file, 0]));
+  /** By the key of a test: the files that the test has added to the store. */
+  const cache = new Map<string, readonly (readonly [path: string, text: string])[]>();
+  const storedIn = (folder: string) =>
+    namesIn(join(root, folder, '.finality/runs')).map((name) => `${folder}/.finality/runs/${name}`);
+  const TOLD = {
+    nothing: {},
+    'the policy': { FINALITY_GATE_POLICY: join(root, 'policy.json') },
+    FINALITY_GATED: { FINALITY_GATED: 'true' },
+  };
+
+  return history.map(({ keepsRecords, told, usesCache, steps }, job) => {
+    const variables = { FINALITY_JOB: `job ${job}`, ...TOLD[told] };
+    function testSucceeds(folder: string, result: string): boolean {
+      const key = cacheKeyOf(folder, versions);
+      const cached = usesCache ? cache.get(key) : undefined;
+      for (const [path, text] of cached ?? []) write(path, text);
+      if (cached !== undefined) return true;
+      const before = storedIn(folder);
+      if (!succeeds(TEST, folder, { ...variables, RESULT: result })) return false;
+      const added = storedIn(folder).filter((path) => !before.includes(path));
+      if (usesCache)
+        cache.set(
+          key,
+          added.map((path) => [path, readFileSync(join(root, path), 'utf8')]),
+        );
+      return true;
+    }
     if (job === 0 || !keepsRecords) for (const folder of FOLDERS) remove(`${folder}/.finality`);
     let hasFailed = false;
     for (const step of steps) {
-      if (step.kind === 'edit') edit(step.file, step.version);
-      else if (step.kind === 'commit') commit();
-      else if (!succeeds(TEST, step.folder, { ...variables, FAILS: step.passes ? '' : '1' })) hasFailed = true;
+      if (step.kind === 'edit') {
+        edit(step.file, step.version);
+        versions[step.file] = step.version;
+      } else if (step.kind === 'commit') commit();
+      else if (!testSucceeds(step.folder, step.result)) hasFailed = true;
     }
-    expect(hasFailed && isGated, 'a gated test has ended the job').toBe(false);
+    expect(hasFailed, `a test of job ${job} has kept its exit code`).toBe(statesOf(history)[job]?.hasFailedStep);
     return succeeds(['gate', ...records(), '--policy', 'policy.json'], '.', variables) && !hasFailed;
   });
 }
 
 const isGreen = (state: State) => outcomeOf(state) === 'green';
 const withoutRefunds = (state: State) => ({ ...state, runs: state.runs.filter((run) => ASKED.includes(run.folder)) });
-const isGated = ({ runs }: State) => runs.every((run) => run.isGated);
+const isGated = ({ runs }: State) => runs.every((run) => run.told === 'FINALITY_GATED');
 const hasNoOwnRun = ({ job, runs }: State) => runs.every((run) => run.job !== job);
 
 const SITUATIONS: Readonly<Record<string, (state: State) => boolean>> = {
@@ -54,6 +95,10 @@ const SITUATIONS: Readonly<Record<string, (state: State) => boolean>> = {
   'the runs of an earlier job count': (state) => isGreen(state) && hasNoOwnRun(state),
   'a kept failure is repaired': (state) => isGreen(state) && withoutRefunds(state).runs.some((run) => !run.passes),
   'a kept failure stands': (state) => outcomeOf(state) === 'this code has failed before',
+  'a run from the cache counts': (state) => isGreen(state) && state.restored.some((run) => run.job < state.job),
+  'a rerun is green after an outage': (state) => state.isRerun && isGreen(state),
+  'a rerun with a cache fails again': ({ isRerun, restored, hasFailedStep, runs }) =>
+    isRerun && restored.length > 0 && hasFailedStep && runs.every((run) => run.told === 'the policy'),
   'an edit outdates a run': (state) => outcomeOf(state) === 'this code was not tested' && state.runs.length > 2,
 };
 

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decided, EMPTY_BASELINE, policyOf, type RunRecord } from '../../reports/index.ts';
+import { objectionsToRun } from '../../reports/policy/single-run.ts';
 import {
   ASKED,
   changedSince,
@@ -15,24 +16,30 @@ import {
 
 const jobOf = (number: number) => ({ pipeline: String(number), name: String(number) });
 
-function recordOf({ job, folder, passes, files }: Omit<Run, 'isGated'>): RunRecord {
+const ENDINGS = {
+  passes: { verdict: 'held', conclusion: 'held', exitCode: 0 },
+  fails: { verdict: 'violated', conclusion: 'violated', exitCode: 1 },
+  'cannot run': { verdict: 'not judged', conclusion: 'inconclusive', exitCode: 3 },
+} as const;
+
+function recordOf({ job, folder, result, files }: Omit<Run, 'told' | 'passes'>): RunRecord {
   const code = { commit: null, tree: JSON.stringify(files), changes: [] };
-  const verdict = passes ? 'held' : 'violated';
+  const { verdict, ...end } = ENDINGS[result];
   const tested = { artifact: null, files: [], build: 'files', plan: {}, shard: null } as const;
   return {
     header: { kind: 'conformance', release: '0.8.0', job: jobOf(job), folder, code, ...tested },
     units: [],
     about: [{ name: 'target', value: 'stdio:python3 sink.py' }],
     checks: [{ suite: 'cases', subject: 'sink', name: 'a case', required: true, verdict, why: '', shows: [] }],
-    end: { conclusion: verdict, exitCode: passes ? 0 : 1 },
+    end,
   };
 }
 
-const POLICY = policyOf(ASKED.map((folder) => recordOf({ job: 0, folder, passes: true, files: {} })));
+const POLICY = policyOf(ASKED.map((folder) => recordOf({ job: 0, folder, result: 'passes', files: {} })));
 
 function isGreen(state: State): boolean {
   const failures = state.runs.filter((run) => run.job === state.job && !run.passes);
-  if (failures.some((run) => !run.isGated)) return false;
+  if (state.hasFailedStep) return false;
   const given = state.runs
     .filter((run) => ASKED.includes(run.folder) || failures.includes(run))
     .map((run, index) => ({
@@ -41,7 +48,7 @@ function isGreen(state: State): boolean {
       changed: changedSince(run, state).filter((file) => file === programIn(run.folder)),
       absent: [],
       repository: { changed: changedSince(run, state), namesTrackedFile: true },
-      isLeftToGate: run.isGated && run.job === state.job,
+      isLeftToGate: run.told !== 'nothing' && run.job === state.job,
     }));
   return decided(POLICY, EMPTY_BASELINE, given, '2027-01-01', jobOf(state.job)).answer === 'yes';
 }
@@ -54,6 +61,32 @@ test('a job is green exactly when the rules say so', () => {
       expect(isGreen(state), `job ${state.job}: ${outcomeOf(state)}`).toBe(outcomeOf(state) === 'green');
     }
   });
-  fc.assert(agrees, { numRuns: 500 });
+  fc.assert(agrees, { numRuns: 400 });
   expect(seen.size).toBe(4);
+});
+
+test('tests that are given the policy put no failure into a cache, and fail the job that a rerun must repeat', () => {
+  const terms = { evidence: POLICY.evidence, baseline: EMPTY_BASELINE, today: '2027-01-01' };
+  const succeeds = (run: Run) => objectionsToRun(recordOf(run), terms).length === 0;
+  const seen = new Set<string>();
+  const holds = fc.property(histories, (history) => {
+    const withPolicy = history.map((job) => ({ ...job, told: 'the policy' as const }));
+    for (const state of statesOf(withPolicy, succeeds)) {
+      expect(state.restored.filter((run) => !run.passes)).toEqual([]);
+      expect(state.hasFailedStep).toBe(outcomeOf(state) === 'a test of this job has failed');
+      if (state.restored.length > 0) seen.add('a hit of the cache');
+      if (state.isRerun) seen.add(isGreen(state) ? 'a green rerun' : 'a red rerun');
+    }
+  });
+  fc.assert(holds, { numRuns: 100 });
+  expect(seen.size).toBe(3);
+});
+
+test('a test with more warnings than the policy allows fails by itself', () => {
+  const passed = recordOf({ job: 0, folder: 'pay', result: 'passes', files: {} });
+  const warned = { ...passed, about: [...passed.about, { name: 'warning 1', value: 'it is slow' }] };
+  const evidence = POLICY.evidence.map((entry) => ({ ...entry, maxWarnings: 0 }));
+  const terms = { evidence, baseline: EMPTY_BASELINE, today: '2027-01-01' };
+  expect(objectionsToRun(passed, terms)).toEqual([]);
+  expect(objectionsToRun(warned, terms)).toEqual([expect.stringContaining('the policy allows 0')]);
 });

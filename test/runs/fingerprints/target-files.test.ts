@@ -16,6 +16,7 @@ beforeAll(() => {
     'a.jar',
     'b.jar',
     'out',
+    'pay.db',
     '.venv/bin/pay',
   ]) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
@@ -37,6 +38,13 @@ test.each([
   ['cd app && python3 core.py', 'app/core.py', 'app/core.py'],
   ['python3 main.py > out 2>>out', 'main.py', 'main.py'],
   ['python3 "a > b" main.py', 'main.py', 'main.py'],
+  ['python3 "$PWD/main.py" --db "$PWD/pay.db"', 'main.py', 'main.py'],
+  ['cd app && python3 $(pwd)/core.py', 'app/core.py', 'app/core.py'],
+  ['APP=app; python3 $APP/core.py', 'app/core.py', 'app/core.py'],
+  ['sh -c "cd app && exec python3 core.py > ../out" && python3 main.py', 'app/core.py main.py', 'app/core.py main.py'],
+  [`/bin/bash -o pipefail -ec 'sh -c "python3 main.py"'`, 'main.py', 'main.py'],
+  ['sh -c "docker run -i bank/sink python3 main.py"', 'main.py', ''],
+  ['python3 -c "print main.py"', '', ''],
   ['java -cp a.jar:b.jar Sink', 'a.jar b.jar', 'a.jar b.jar'],
   ['sink-server config.json', 'config.json', ''],
   ['docker run -i bank/sink python3 main.py', 'main.py', ''],

@@ -114,6 +114,28 @@ test('under FINALITY_GATED only a stored suite leaves its failures to the gate',
   expect(readFileSync('run.html', 'utf8')).toContain('Rules that are broken');
 });
 
+test('under FINALITY_GATED a suite that could not run fails by itself', async () => {
+  vi.stubEnv('FINALITY_GATED', 'true').stubEnv('GITHUB_WORKSPACE', project.path);
+  const { failed } = await shown(() => expect.unreachable('the database is down'), { ...FEW, ...STORED });
+  expect(failed[0]).toContain('the database is down');
+});
+
+fullTest('a suite that is given the baseline skips the tests of an accepted bug, and fails for any other', async () => {
+  await shown(cards(leavesNoMark), STORED);
+  gate('--write-policy', 'policy.json');
+  judged('--baseline=known.json', '--update-baseline', '--reason=later', '--owner=cards', '--expires=2099-01-01');
+  vi.stubEnv('FINALITY_GATE_POLICY', 'policy.json');
+  expect((await shown(cards(leavesNoMark), { ...FEW, ...STORED })).failed).toHaveLength(2);
+  vi.stubEnv('FINALITY_GATE_BASELINE', 'known.json');
+  const { failed, skipped } = await shown(cards(leavesNoMark), STORED);
+  expect([failed, skipped]).toEqual([[], expect.arrayContaining([expect.stringMatching(/^accepted by the baseline/)])]);
+  expect(report('markdown')).toContain('| random schedules | 24 |');
+  const withNewBug = cards(leavesNoMark, refusesARepeat);
+  expect((await shown(withNewBug, STORED, /^hooks-repeats:/)).failed).toHaveLength(1);
+  const onlyInTheSearch = await shown(cards(refusesARepeat), { ...STORED, searchOnly: true });
+  expect(onlyInTheSearch.failed).toEqual([expect.stringContaining('The CI gate will refuse this run')]);
+});
+
 fullTest('a baseline accepts a bug that a case and the search find, and refuses a new one', async () => {
   const anew = (hooks: CreateHooks) => {
     rmSync('.finality', { recursive: true, force: true });

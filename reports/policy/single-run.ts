@@ -1,0 +1,42 @@
+/**
+ * What a test can know of the gate's answer from its own run. Whether a run is large enough, and whether an entry of the baseline is
+ * stale, depends on the other runs, so only the gate decides those two questions.
+ */
+import type { Check } from '../check.ts';
+import type { RunHeader, RunRecord } from '../run/index.ts';
+import { type Baseline, isExpired, isOf } from './baseline.ts';
+import { nothingAsked, ofRun, shortfalls } from './decision.ts';
+import { hasOnlyKnownBugs } from './known-bugs.ts';
+import { type Evidence, isMeant } from './policy.ts';
+
+export interface Terms {
+  /** The entries of the policy that may be about this test. */
+  readonly evidence: readonly Evidence[];
+  readonly baseline: Baseline;
+  /** As 2027-01-31. */
+  readonly today: string;
+}
+
+/** The reasons for which the gate will refuse this run, whatever the other runs are. */
+export function objectionsToRun(record: RunRecord, terms: Terms): readonly string[] {
+  if (record.end?.conclusion === 'part') return objectionsToPart(record.header, record.checks, terms);
+  const run = { path: 'the record', record, changed: [], absent: [] };
+  const met = terms.evidence.filter((entry) => isMeant(entry, record) && shortfalls(entry, run).length === 0);
+  const reasons = [nothingAsked(run), ...met].flatMap((entry) => ofRun(entry, run, terms.baseline, terms.today));
+  return reasons.flatMap(({ answer, why }) => (answer === 'yes' ? [] : why));
+}
+
+/** The same for a shard, or for one test of a suite. A failure that the whole run may still excuse is no objection yet. */
+export function objectionsToPart(header: RunHeader, checks: readonly Check[], terms: Terms): readonly string[] {
+  const valid = terms.baseline.accepted.filter((entry) => !isExpired(entry, terms.today));
+  function mayBeAccepted(check: Check): boolean {
+    const entries = valid.filter(({ subject }) => subject === check.subject);
+    if (check.verdict !== 'violated' || entries.length === 0) return false;
+    /** A search does not count if it finds only what a case has found, and that case may be in another part. */
+    if (check.suite === 'schedules') return true;
+    return hasOnlyKnownBugs(entries, check, header) ?? entries.some((entry) => isOf(entry, check));
+  }
+  return checks
+    .filter((check) => check.required && check.verdict !== 'held' && !mayBeAccepted(check))
+    .map(({ name, verdict, why }) => `${name} is ${verdict}: ${why}`);
+}

@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest';
+import { effortOf, leftOpen, weaknesses } from '../../../reports/policy/effort.ts';
+import { classified, type Members, PLAN_MEMBERS, type PlanKind } from '../../../reports/policy/plan-members.ts';
+
+const EFFECTS = { isPruned: true, only: null };
+const COMPOSITES = { children: 2 };
+const closure = (A7: boolean) => ({ kind: 'within the bounds', fairness: { A7 } });
+
+/** The member, a value, a weaker value, and the rest of the plan. */
+const WEAKENED: readonly (readonly [path: `${PlanKind}.${string}`, strong: unknown, weak: unknown, rest?: object])[] = [
+  ['campaign.scenarios', [{ faults: { loss: 2 } }], [{ faults: { loss: 1 } }]],
+  ['campaign.corpus', [{}], []],
+  ['conformance.depth', 2, 1, EFFECTS],
+  ['conformance.samples', 200, 10, EFFECTS],
+  ['conformance.only', [{}, {}], [{}], EFFECTS],
+  ['conformance.corpus', [{}], undefined],
+  ['conformance.probe', 'sh probe.sh', null],
+  ['conformance.isPruned', false, true],
+  ['conformance.effort', { with: ['ledger'] }, undefined],
+  ['conformance.realTime', undefined, true, EFFECTS],
+  ['conformance.isContained', true, false, EFFECTS],
+  ['conformance.as', 'bank', 'shop'],
+  ['verification.settings.runs', 100, 0],
+  ['verification.settings.participants', 3, 2],
+  ['verification.settings.closure', 'small', 'left out'],
+  ['verification.settings.closure', closure(false), closure(true)],
+  ['verification.settings.liveness', true, false],
+  ['verification.settings.deadlock', true, undefined],
+  ['comparison.bounds', undefined, { losses: 1 }, COMPOSITES],
+  ['comparison.bounds', { losses: 2 }, { losses: 1 }, COMPOSITES],
+  ['comparison.bounds', { lostReplies: 'all' }, { lostReplies: 'of writes' }, COMPOSITES],
+  ['comparison.settings', [{ bounds: { a: 1, b: 1 } }], [{ bounds: { a: 1 } }, { bounds: { b: 1 } }]],
+  ['comparison.accepted', ['TB'], ['TB', 'dishonest-coordinator'], COMPOSITES],
+  ['comparison.mostStates', 200_000, 1_000],
+  ['trace.draft', undefined, 'published'],
+  ['trace.trust', undefined, 'certificate'],
+  ['trace.trust', 'certificate', 'relay'],
+  ['trace.trust', 'reread', undefined],
+  ['trace.named', ['T1'], []],
+  ['trace.rogueCoordinator', undefined, true],
+  ['proof.effort', { with: ['losses'] }, {}],
+  ['lint.draft', 'reference', 'published'],
+  ['matrix.participants', 3, 2],
+];
+
+function effortWith(path: string, value: unknown, rest: object = {}) {
+  const [kind, ...names] = path.split('.');
+  const plan = { ...rest, ...Object(names.reduceRight((inner, name) => ({ [name]: inner }), value)) };
+  const origin = { release: '0.9.0', job: null, artifact: null, files: [], build: 'files', shard: null } as const;
+  return effortOf({ header: { kind: kind as PlanKind, plan, ...origin }, units: [], about: [], checks: [], end: null });
+}
+
+test.each(WEAKENED)('%s: a policy from %j refuses %j, and an older policy leaves that open', (...row) => {
+  const [path, strong, weak, rest] = row;
+  const [asked, weaker] = [effortWith(path, strong, rest), effortWith(path, weak, rest)];
+  expect(weaknesses(asked, asked)).toEqual([]);
+  expect(weaknesses(asked, weaker)).not.toEqual([]);
+  expect(weaknesses({}, weaker)).toEqual([]);
+  expect(leftOpen({}, asked)).not.toEqual([]);
+});
+
+const comparedIn = (members: Members, prefix: string): readonly string[] =>
+  Object.entries(members).flatMap(([name, treatment]) => {
+    if ('members' in treatment) return comparedIn(treatment.members, `${prefix}.${name}`);
+    return 'effortOf' in treatment ? [`${prefix}.${name}`] : [];
+  });
+
+test('each member that adds to the effort has a row above', () => {
+  const { main: _sameAsCampaign, ...kinds } = PLAN_MEMBERS;
+  const compared = Object.entries(kinds).flatMap(([kind, members]) => comparedIn(members, kind));
+  expect(new Set(WEAKENED.map(([path]) => path))).toEqual(new Set(compared));
+});
+
+test('the compiler refuses a member without a decision, also an optional or a nested one', () => {
+  const added: { readonly isLenient?: true } = {};
+  // @ts-expect-error
+  classified('lint', { document: 'act.json', ...added });
+  // @ts-expect-error
+  classified('verification', { settings: { runs: 1, ...added } });
+  expect(classified('verification', { settings: { runs: 1 } })).toEqual({ settings: { runs: 1 } });
+});
