@@ -140,10 +140,12 @@ const isSameBuild = (a: RunRecord, b: RunRecord): boolean =>
   a.header.folder === b.header.folder && JSON.stringify(a.header.files) === JSON.stringify(b.header.files);
 
 /** Whether both runs began on the same code. A file that a job writes after the second one has repaired nothing. */
-function isRetry(first: RunRecord, second: RunRecord): boolean {
-  const [{ code, release }, later] = [first.header, second.header];
+function isRetry(first: GivenRun, second: GivenRun): boolean {
+  const [{ code, release }, later] = [first.record.header, second.record.header];
   if (code === undefined || later.code === undefined || release !== later.release) return false;
-  return isSameBuild(first, second) && isOfSameCode({ job: null, code }, later);
+  const digest = first.repository?.digestOfChanged;
+  const hasSameFiles = digest !== undefined && digest === second.repository?.digestOfChanged;
+  return isSameBuild(first.record, second.record) && (hasSameFiles || isOfSameCode({ job: null, code }, later));
 }
 
 interface Question {
@@ -172,7 +174,7 @@ function ofRunSetAside(run: GivenRun, standing: Standing, question: Question): r
     case 'counts':
       return [];
     case 'outdated':
-      if (hasSuccessor) return successors.every(({ record }) => isRetry(run.record, record)) ? objections : [];
+      if (hasSuccessor) return successors.every((later) => isRetry(run, later)) ? objections : [];
       if (objections.length > 0)
         return missing(
           `${standing.why}. It did not pass, and that stands until the same test has run on the present code`,

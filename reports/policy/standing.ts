@@ -1,12 +1,19 @@
 /** Whether a record can prove a pass of the present code. */
 import { isSameJob, type Job, jobText, type NamedRecord } from '../run/index.ts';
 
+interface InRepository {
+  readonly changed: readonly string[];
+  readonly namesTrackedFile: boolean;
+  /** Of what the changed files were during the run. It is equal for two runs on the same files, even if a commit lies between them. */
+  readonly digestOfChanged?: string | undefined;
+}
+
 /** How the files of a run have changed since. */
 export interface Since {
   /** Of the files that it names. */
   readonly changed: readonly string[];
   /** What git says of the other files. Absent if the run or the gate had no git. */
-  readonly repository?: { readonly changed: readonly string[]; readonly namesTrackedFile: boolean } | undefined;
+  readonly repository?: InRepository | undefined;
   /**
    * Files that cannot be compared because they are not here: the run was on another machine, or its build exists only
    * there.

@@ -71,6 +71,12 @@ export function changesBetween(root: string, then: Code, now: Code): readonly st
   return [...new Set([...before.keys(), ...after.keys()])].filter(hasChanged).sort();
 }
 
+/** A digest of what these files were in that state, whether they were committed or not. Undefined if the clone lacks the commit. */
+export function digestOfFiles(root: string, code: Code, paths: readonly string[]): string | undefined {
+  const files = paths.length === 0 ? new Map<string, string>() : filesOf(root, code);
+  return files && digestOfJson(paths.map((path) => [path, files.get(path) ?? REMOVED]));
+}
+
 function filesOf(root: string, { tree, changes }: Code): ReadonlyMap<string, string> | undefined {
   const listing = tree === null ? '' : git(root, ['ls-tree', '-rz', tree]);
   if (listing === undefined) return undefined;

@@ -18,7 +18,7 @@ import { comparedPaths, otherFilesOf, since } from '../fingerprints/asked-files.
 import { isOfAnotherOwner, unfetchedSubmodules } from '../fingerprints/git-obstacles.ts';
 import { checkoutRoot, folderInRepository, isTracked, repositoryRoot } from '../fingerprints/repository.ts';
 import { isBelow } from '../fingerprints/target-files.ts';
-import { changesBetween, codeAt } from '../fingerprints/work-tree.ts';
+import { changesBetween, codeAt, digestOfFiles } from '../fingerprints/work-tree.ts';
 import { VERSION } from '../version.ts';
 import { baselinesIn } from './folder-baselines.ts';
 import { currentJob } from './job.ts';
@@ -140,7 +140,7 @@ export class GivenRuns {
     /** A named file is compared by its own digest, which is the same for the line ends of every system. */
     const compared = comparedPaths(path, record);
     const changed = changesBetween(root, header.code, now).filter((file) => !compared.has(join(root, file)));
-    return { changed, namesTrackedFile };
+    return { changed, namesTrackedFile, digestOfChanged: digestOfFiles(root, header.code, changed) };
   }
 }
 

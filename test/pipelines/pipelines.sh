@@ -65,6 +65,7 @@ cache_has_yesterdays_green() { before; FINALITY_JOB=monday tests; export FINALIT
 cache_has_yesterdays_red_of_another_build() { before; cp sink.py good; breaks; FINALITY_JOB=monday tests; cp good sink.py; export FINALITY_JOB=tuesday; tests; wants 0 yes gates; }
 cache_has_yesterdays_red_of_this_build() { before; breaks '__import__("os").environ["D"] == "1"'; D=1 FINALITY_JOB=monday tests; export FINALITY_JOB=tuesday D=2; tests; wants 1 CEF-TIM-06 gates; }
 retry_writes_a_report_after_its_test() { before; breaks '__import__("os").environ["D"] == "1"'; D=1 FINALITY_JOB=monday tests; export FINALITY_JOB=tuesday D=2; tests; touch coverage.xml; wants 1 CEF-TIM-06 gates; }
+retry_after_a_commit_of_the_same_files() { before; breaks '__import__("os").environ["D"] == "1"'; D=1 FINALITY_JOB=monday finality test sink "$S" $ONE > /dev/null; export FINALITY_JOB=tuesday D=2; tests; touch coverage.xml; wants 1 CEF-TIM-06 gates; }
 cache_is_restored_over_todays_record() { # a cache step that comes after the tests
   before; FINALITY_JOB=monday tests; cp -r .finality cache; rm -rf .finality; export FINALITY_JOB=tuesday; tests; cp -r cache/. .finality; wants 0 yes gates; }
 cache_is_restored_over_todays_red_record() { before; breaks '__import__("os").environ["D"] == "2"'; D=1 FINALITY_JOB=monday tests; cp -r .finality cache; rm -rf .finality; export FINALITY_JOB=tuesday D=2; tests; cp -r cache/. .finality; wants '1|2' . gates; }

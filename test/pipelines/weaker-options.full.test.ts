@@ -98,11 +98,7 @@ const WEAKER: readonly (readonly [command: string, options: string, weaker: Reco
   ['mutate --workers 1', '--only M-17', { '--only M-01': 'no longer required' }],
   [`${SINK} --case timer-log-empty`, '--level should', { '': 'level SHOULD' }],
   [`${SINK} --case timer-log-empty`, '--runs 4', { '--runs 2': 'random schedules is 2' }],
-  [
-    AGENT,
-    '--left-standing fail',
-    { '': '--left-standing fail', '--left-standing fail --order rest': 'default --order' },
-  ],
+  [AGENT, '', { '--order rest': 'default --order' }],
 ];
 
 test.each(WEAKER)('%s %s', (command, options, weaker) => {
