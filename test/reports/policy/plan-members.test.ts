@@ -50,14 +50,16 @@ function effortWith(path: string, value: unknown, rest: object = {}) {
   return effortOf({ header: { kind: kind as PlanKind, plan, ...origin }, units: [], about: [], checks: [], end: null });
 }
 
-test.each(WEAKENED)('%s: a policy from %j refuses %j, and an older policy leaves that open', (...row) => {
-  const [path, strong, weak, rest] = row;
-  const [asked, weaker] = [effortWith(path, strong, rest), effortWith(path, weak, rest)];
-  expect(weaknesses(asked, asked)).toEqual([]);
-  expect(weaknesses(asked, weaker)).not.toEqual([]);
-  expect(weaknesses({}, weaker)).toEqual([]);
-  expect(leftOpen({}, asked)).not.toEqual([]);
-});
+test.for(WEAKENED)(
+  '%s: a policy from %j refuses %j, and an older policy leaves that open',
+  ([path, strong, weak, rest]) => {
+    const [asked, weaker] = [effortWith(path, strong, rest), effortWith(path, weak, rest)];
+    expect(weaknesses(asked, asked)).toEqual([]);
+    expect(weaknesses(asked, weaker)).not.toEqual([]);
+    expect(weaknesses({}, weaker)).toEqual([]);
+    expect(leftOpen({}, asked)).not.toEqual([]);
+  },
+);
 
 const comparedIn = (members: Members, prefix: string): readonly string[] =>
   Object.entries(members).flatMap(([name, treatment]) => {
