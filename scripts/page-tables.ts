@@ -1,11 +1,12 @@
 /**
- * The tables of fields, faults and methods inside written pages. A line such as `<!-- fields of docs/system.schema.json#/ -->` names
+ * The tables of fields, faults, methods and bugs inside written pages. A line such as `<!-- fields of docs/system.schema.json#/ -->` names
  * the source of the table below it, so each description stands once, where an editor shows it too.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as z from 'zod';
+import { ROUTE_NAMES, rowsOfBugs } from './verdict-table.ts';
 
 type Row = readonly [name: string, ...cells: string[]];
 
@@ -13,6 +14,7 @@ const HEADS = {
   fields: ['Field', 'Meaning'],
   faults: ['Fault', 'What happens'],
   methods: ['Method', 'Required params', 'Meaning'],
+  bugs: ['Bug', 'What is wrong', ...Object.values(ROUTE_NAMES)],
 } as const;
 type Kind = keyof typeof HEADS;
 
@@ -22,7 +24,7 @@ interface JsonSchema {
   readonly properties?: Readonly<Record<string, JsonSchema>>;
 }
 
-const MARKED_TABLE = /^<!-- (fields|faults|methods) of (.+) -->\n(?:\|.*\n)*/gm;
+const MARKED_TABLE = /^<!-- (fields|faults|methods|bugs) of (.+) -->\n(?:\|.*\n)*/gm;
 /** A member of an interface, with the comment before it if it has one. */
 const MEMBER = /^(?: +\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)?(?<indent> +)readonly (?<name>\w+)\??:/gm;
 
@@ -96,7 +98,7 @@ async function rowsOf(kind: Kind, source: string): Promise<readonly Row[]> {
   const [file = '', place = ''] = path.split('#');
   const namesAnInterface = /^[A-Z][a-z]/.test(place);
   const rowsOfFields = namesAnInterface ? rowsOfInterface : rowsOfSchema;
-  const read = { fields: rowsOfFields, faults: rowsOfRegistry, methods: rowsOfMethods }[kind];
+  const read = { fields: rowsOfFields, faults: rowsOfRegistry, methods: rowsOfMethods, bugs: rowsOfBugs }[kind];
   return selected(await read(file, place), selection);
 }
 

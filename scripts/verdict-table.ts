@@ -1,0 +1,56 @@
+/** The table "One bug, one verdict": the format of its file, and its rows in the manual. */
+import { readFileSync } from 'node:fs';
+import * as z from 'zod';
+
+export const ROUTE_NAMES = {
+  postgres: 'PostgreSQL',
+  sqlite: 'SQLite',
+  service: 'Own service',
+  provider: 'Test provider',
+  redis: 'Redis',
+  mongodb: 'MongoDB',
+} as const;
+
+export type Route = keyof typeof ROUTE_NAMES;
+export const ROUTES = Object.keys(ROUTE_NAMES) as Route[];
+
+const text = z.string().min(1);
+const route = z.enum(ROUTES);
+/** How the hooks are given to the suite. */
+const form = z.enum(['function', 'module']);
+const design = { description: text, replicas: z.int().optional() };
+
+const cell = z.union([
+  /** The case fails, and the Cause of its report has these words. */
+  z.strictObject({ form, case: text, cause: text }),
+  /** The suite cannot reach the bug. The case passes, and a line under `Not tested` has these words. */
+  z.strictObject({ form, case: text, notTested: text }),
+  /** Why the bug cannot exist on the route. */
+  z.strictObject({ impossible: text }),
+]);
+
+export const verdictTableSchema = z.strictObject({
+  /** A record with these keys must have every one of them. */
+  bugs: z.record(text, z.strictObject({ ...design, routes: z.record(route, cell) })),
+  rightDesigns: z.record(text, z.strictObject({ ...design, form, routes: z.array(route) })),
+});
+
+export type Form = z.infer<typeof form>;
+export type VerdictTable = z.infer<typeof verdictTableSchema>;
+
+export const readVerdictTable = (file: string | URL): VerdictTable =>
+  verdictTableSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
+
+function textOf(verdict: z.infer<typeof cell>): string {
+  if ('impossible' in verdict) return verdict.impossible;
+  if ('notTested' in verdict) return '**not tested**';
+  const name = `\`${verdict.case.replace(/^hooks-/, '')}\``;
+  return verdict.form === 'module' ? `${name} (module)` : name;
+}
+
+export const rowsOfBugs = (file: string): (readonly [name: string, ...cells: string[]])[] =>
+  Object.entries(readVerdictTable(file).bugs).map(([name, { description, routes }]) => [
+    name,
+    description,
+    ...ROUTES.map((each) => textOf(routes[each])),
+  ]);

@@ -1,0 +1,56 @@
+/** Runs the suite on a design of the wallet, on one route. */
+import { fileURLToPath } from 'node:url';
+import { type Conformance, runConformance } from '../../../../runs/library/conformance.ts';
+import type { ConformanceOptions } from '../../../../runs/library/conformance-plan.ts';
+import type { Form, Route } from '../../../../scripts/verdict-table.ts';
+
+const inWallet = (file: string): string => fileURLToPath(new URL(`wallet/${file}`, import.meta.url));
+
+interface Backend {
+  readonly options: ConformanceOptions;
+  stop?(): Promise<void>;
+}
+
+/** The suite starts each server that it can, so that the server's clock moves. */
+const BACKENDS: Readonly<Record<Route, () => Promise<Backend>>> = {
+  async postgres() {
+    const { setup } = await import(inWallet('books/postgres.mjs'));
+    return { options: { database: { kind: 'postgres', setup } } };
+  },
+  sqlite: async () => ({ options: {} }),
+  service: async () => ({ options: { provider: { run: `node '${inWallet('server.mjs')}'` } } }),
+  provider: async () => ({ options: { ledger: undefined } }),
+  redis: async () => ({ options: { database: { kind: 'redis' } } }),
+  async mongodb() {
+    const { setup } = await import(inWallet('books/mongodb.mjs'));
+    const { startMongodb } = await import('./mongodb-server.ts');
+    const { url, stop } = await startMongodb();
+    await setup({ databaseUrl: url });
+    return { options: { database: url }, stop };
+  },
+};
+
+export interface OpenRoute {
+  run(design: string, form: Form, options: ConformanceOptions): Promise<Conformance>;
+  close(): Promise<void>;
+}
+
+export async function openRoute(route: Route): Promise<OpenRoute> {
+  const { hooksOf, ledgerOf } = await import(inWallet('hooks.mjs'));
+  const backend = await BACKENDS[route]();
+  return {
+    async run(design, form, options) {
+      const { ledger, close } = ledgerOf(route, design);
+      const target = form === 'function' ? hooksOf(route, design) : `hooks:module:${inWallet('hooks.mjs')}`;
+      Object.assign(process.env, { WALLET_ROUTE: route, WALLET_DESIGN: design });
+      try {
+        return await runConformance('hooks', target, { ledger, ...backend.options, ...options });
+      } finally {
+        delete process.env.WALLET_ROUTE;
+        delete process.env.WALLET_DESIGN;
+        await close();
+      }
+    },
+    close: async () => backend.stop?.(),
+  };
+}
