@@ -4,6 +4,7 @@ import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { LOOK_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
 import type { Fate, Pause, Point, Step } from '../../pause-points/pause-points.ts';
 import type { Store, StoreUser } from '../store.ts';
+import { RetryWatch } from './retry-watch.ts';
 import type { WriteRelay } from './write-relay.ts';
 
 export interface RelayedStore {
@@ -13,9 +14,6 @@ export interface RelayedStore {
   /** Only of a server that was started for one case. */
   close?(): Promise<void>;
 }
-
-/** That is more than the drivers of MongoDB make. A driver that never gives up gets through afterwards. */
-const MOST_FAULTY_RETRIES = 2;
 
 const BYPASSED =
   'no write of the hooks has passed the relay to their store, so no race or fault was tried there. Connect inside createHooks, as in `createHooks = ({ databaseUrl }) => { const client = new Client(databaseUrl); … }`. A module or a command also gets that URL in DATABASE_URL, or in the variable that its file names';
@@ -77,13 +75,12 @@ export class OpaqueStore implements Store {
     const held = await relay.barrier.holdAt(point, this.withLaterWrites(call));
     if (held === undefined) return undefined;
     const line = user.lineOfLastWrite(held.step.port);
-    let retries = 0;
+    let retries: RetryWatch | undefined;
     const watchRetries = ({ faultOfRetries }: Fate): void => {
-      /** A write of the same length is taken for the driver's own retry. */
-      relay.faultFor = ({ length }) =>
-        length === held.step.length && ++retries <= MOST_FAULTY_RETRIES ? faultOfRetries : undefined;
+      retries = new RetryWatch(held.step, faultOfRetries);
+      relay.retries = retries;
       const stopWatching = (): void => {
-        relay.faultFor = undefined;
+        relay.retries = undefined;
       };
       call.then(stopWatching, stopWatching);
     };
@@ -99,7 +96,7 @@ export class OpaqueStore implements Store {
         }
         held.resume(fate);
       },
-      wasRetried: () => retries > 0,
+      wasRetried: () => retries?.wasRetried === true,
     };
   }
 

@@ -16,6 +16,16 @@ export interface Write extends Step {
   readonly length: number;
   /** The client's own port. */
   readonly port: number;
+  /** The keys and accounts of orders that can be read in the bytes. */
+  readonly names: readonly string[];
+}
+
+/** Decides what a driver meets when it tries again after a fault. */
+export interface Retries {
+  /** Asked for each write that the barrier does not hold. */
+  faultFor(write: Write): Fault | undefined;
+  /** Asked for each new connection. */
+  cutsConnection(): boolean;
 }
 
 interface Connection {
@@ -34,8 +44,7 @@ const REPLY_MS = 300;
 export class WriteRelay implements Traffic {
   traffic = 0;
   readonly barrier = new Barrier<Write>();
-  /** Asked for each write that the barrier does not hold. */
-  faultFor: ((write: Write) => Fault | undefined) | undefined;
+  retries: Retries | undefined;
   /** The store has refused the latest connection. */
   isDown = false;
   private readonly listener = createServer({ allowHalfOpen: true }).unref();
@@ -47,7 +56,11 @@ export class WriteRelay implements Traffic {
 
   static async to(store: TcpAddress): Promise<WriteRelay> {
     const relay = new WriteRelay();
-    relay.listener.on('connection', (near) => relay.pass(near, connect(store))).listen(0, '127.0.0.1');
+    relay.listener.on('connection', (near) => {
+      if (relay.retries?.cutsConnection() === true) near.destroy();
+      else relay.pass(near, connect(store));
+    });
+    relay.listener.listen(0, '127.0.0.1');
     await once(relay.listener, 'listening');
     return relay;
   }
@@ -64,7 +77,7 @@ export class WriteRelay implements Traffic {
   beginCase(namesOfOrders: () => readonly string[]): void {
     this.namesOfOrders = namesOfOrders;
     this.canReadNames = [...this.connections].some(({ carriesOrders }) => carriesOrders);
-    this.faultFor = undefined;
+    this.retries = undefined;
     this.isDown = false;
   }
 
@@ -103,8 +116,9 @@ export class WriteRelay implements Traffic {
 
   private async deal(bytes: Buffer, port: number, connection: Connection, sockets: Relay): Promise<void> {
     this.traffic++;
-    const write = { isWrite: true, continuesWrite: false, length: bytes.length, port };
-    const fault = this.isStepOfCall(bytes, connection) ? await this.faultOf(write) : undefined;
+    const names = this.namesOfOrders().filter((name) => bytes.includes(name));
+    const write = { isWrite: true, continuesWrite: false, length: bytes.length, port, names };
+    const fault = this.isStepOfCall(write, connection) ? await this.faultOf(write) : undefined;
     if (fault === undefined) {
       connection.askedAt = preciseTime();
       return sockets.toServer(bytes);
@@ -121,12 +135,12 @@ export class WriteRelay implements Traffic {
 
   private async faultOf(write: Write): Promise<Fault | undefined> {
     const held = this.barrier.pass(write);
-    return held === undefined ? this.faultFor?.(write) : (await held)?.fault;
+    return held === undefined ? this.retries?.faultFor(write) : (await held)?.fault;
   }
 
   /** Logins and heartbeats would take the place of real writes, so a connection counts only once it has carried an order. */
-  private isStepOfCall(bytes: Buffer, connection: Connection): boolean {
-    connection.carriesOrders ||= this.namesOfOrders().some((name) => bytes.includes(name));
+  private isStepOfCall({ names }: Write, connection: Connection): boolean {
+    connection.carriesOrders ||= names.length > 0;
     this.canReadNames ||= connection.carriesOrders;
     return connection.carriesOrders || !this.canReadNames;
   }
