@@ -2,7 +2,7 @@
 import type { Followers } from '../../../../effects/clock/followers.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { LOOK_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
-import type { Fate, Pause, Point, Step } from '../../pause-points/pause-points.ts';
+import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
 import type { Store, StoreUser } from '../store.ts';
 import { RetryWatch } from './retry-watch.ts';
 import type { WriteRelay } from './write-relay.ts';
@@ -55,7 +55,9 @@ export class OpaqueStore implements Store {
   }
 
   get problem(): CouldNotRun | undefined {
-    return this.relay.isDown ? unreachable(this.directUrl) : undefined;
+    const { error, isDown } = this.relay;
+    if (error !== undefined) return new CouldNotRun('harness', `the relay to the store has failed: ${error.message}`);
+    return isDown ? unreachable(this.directUrl) : undefined;
   }
 
   get traffic(): number {
@@ -76,14 +78,6 @@ export class OpaqueStore implements Store {
     if (held === undefined) return undefined;
     const line = user.lineOfLastWrite(held.step.port);
     let retries: RetryWatch | undefined;
-    const watchRetries = ({ faultOfRetries }: Fate): void => {
-      retries = new RetryWatch(held.step, faultOfRetries);
-      relay.retries = retries;
-      const stopWatching = (): void => {
-        relay.retries = undefined;
-      };
-      call.then(stopWatching, stopWatching);
-    };
     return {
       text: `is stopped before its write ${point.nth} to the store${line === undefined ? '' : ` (${line})`}`,
       async untilOthersWait(haveEnded) {
@@ -92,7 +86,7 @@ export class OpaqueStore implements Store {
       resume(fate) {
         if (fate?.fault !== undefined) {
           user.beforeFault();
-          watchRetries(fate);
+          retries = new RetryWatch(relay, held.step, fate.faultOfRetries, call);
         }
         held.resume(fate);
       },

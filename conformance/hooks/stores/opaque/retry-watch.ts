@@ -3,43 +3,51 @@
  * failed writes, and others after a number of failed connections. So first the retries of a write fail, and then the store is out of reach
  * for a moment. A driver that never gives up gets through afterwards.
  */
-import { preciseTime } from '../../../../io/clock.ts';
+import { sleep } from '../../../../io/clock.ts';
 import type { Fault } from '../../trial/history.ts';
-import type { Retries, Write } from './write-relay.ts';
+import type { Write, WriteRelay } from './write-relay.ts';
 
 /** That is more than the drivers of MongoDB make. */
 const MOST_FAULTY_RETRIES = 2;
-const MOST_CUT_CONNECTIONS = 3;
-/** A driver with long pauses must still get through before its call times out. */
-const LONGEST_OUTAGE_MS = 3_000;
+/** An outage outlasts three reconnects of ioredis. It is counted in short sleeps, so that a busy machine does not cut it short. */
+const OUTAGE_MS = 1_500;
+const SLEEP_MS = 25;
 
-export class RetryWatch implements Retries {
+export class RetryWatch {
+  private readonly relay: WriteRelay;
   private readonly first: Write;
-  private readonly fault: Fault | undefined;
   private retries = 0;
-  private cutConnections = 0;
-  private outageEndsAt = -Infinity;
+  private hasCallEnded = false;
 
-  /** `first` is the write that has failed. Without a `fault`, its retries are only noticed. */
-  constructor(first: Write, fault: Fault | undefined) {
+  /** Watches until the call ends. `first` is the write that has failed. Without a `fault`, its retries are only noticed. */
+  constructor(relay: WriteRelay, first: Write, fault: Fault | undefined, call: Promise<unknown>) {
+    this.relay = relay;
     this.first = first;
-    this.fault = fault;
+    relay.faultFor = (write) => {
+      if (!this.isRetry(write) || ++this.retries > MOST_FAULTY_RETRIES) return undefined;
+      /** An outage is slow, so each pause point has only one: after the lost requests, and not after the lost replies too. */
+      if (this.retries === MOST_FAULTY_RETRIES && fault?.effect === 'never') void this.outage();
+      return fault;
+    };
+    const stop = (): void => {
+      this.hasCallEnded = true;
+      relay.faultFor = undefined;
+      relay.endOutage();
+    };
+    call.then(stop, stop);
   }
 
   get wasRetried(): boolean {
     return this.retries > 0;
   }
 
-  faultFor(write: Write): Fault | undefined {
-    if (!this.isRetry(write)) return undefined;
-    this.retries++;
-    if (this.fault === undefined || this.retries > MOST_FAULTY_RETRIES) return undefined;
-    if (this.retries === MOST_FAULTY_RETRIES) this.outageEndsAt = preciseTime() + LONGEST_OUTAGE_MS;
-    return this.fault;
-  }
-
-  cutsConnection(): boolean {
-    return preciseTime() < this.outageEndsAt && ++this.cutConnections <= MOST_CUT_CONNECTIONS;
+  private async outage(): Promise<void> {
+    this.relay.beginOutage();
+    for (let slept = 0; slept < OUTAGE_MS; slept += SLEEP_MS) {
+      await sleep(SLEEP_MS);
+      if (this.hasCallEnded) return;
+    }
+    this.relay.endOutage();
   }
 
   /** The length may change, as when a script is sent in the place of its hash. Under TLS, only the length is known. */

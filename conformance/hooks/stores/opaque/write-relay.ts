@@ -20,14 +20,6 @@ export interface Write extends Step {
   readonly names: readonly string[];
 }
 
-/** Decides what a driver meets when it tries again after a fault. */
-export interface Retries {
-  /** Asked for each write that the barrier does not hold. */
-  faultFor(write: Write): Fault | undefined;
-  /** Asked for each new connection. */
-  cutsConnection(): boolean;
-}
-
 interface Connection {
   /** The connection has carried the key or the account of an order. */
   carriesOrders: boolean;
@@ -44,11 +36,16 @@ const REPLY_MS = 300;
 export class WriteRelay implements Traffic {
   traffic = 0;
   readonly barrier = new Barrier<Write>();
-  retries: Retries | undefined;
+  /** Asked for each write that the barrier does not hold. */
+  faultFor: ((write: Write) => Fault | undefined) | undefined;
+  port = 0;
+  /** Why the port could not be opened again after an outage. */
+  error: Error | undefined;
   /** The store has refused the latest connection. */
   isDown = false;
   private readonly listener = createServer({ allowHalfOpen: true }).unref();
   private readonly connections = new Set<Connection>();
+  private isInOutage = false;
   /** Until a name was seen, as is never the case under TLS, all connections count. */
   private canReadNames = false;
   /** The keys and accounts by which a connection is known to serve orders. */
@@ -56,17 +53,13 @@ export class WriteRelay implements Traffic {
 
   static async to(store: TcpAddress): Promise<WriteRelay> {
     const relay = new WriteRelay();
-    relay.listener.on('connection', (near) => {
-      if (relay.retries?.cutsConnection() === true) near.destroy();
-      else relay.pass(near, connect(store));
-    });
-    relay.listener.listen(0, '127.0.0.1');
+    relay.listener.on('connection', (near) => relay.pass(near, connect(store))).listen(0, '127.0.0.1');
     await once(relay.listener, 'listening');
+    relay.port = (relay.listener.address() as AddressInfo).port;
+    relay.listener.on('error', (error) => {
+      relay.error = error;
+    });
     return relay;
-  }
-
-  get port(): number {
-    return (this.listener.address() as AddressInfo).port;
   }
 
   get isAwaitingReply(): boolean {
@@ -77,11 +70,24 @@ export class WriteRelay implements Traffic {
   beginCase(namesOfOrders: () => readonly string[]): void {
     this.namesOfOrders = namesOfOrders;
     this.canReadNames = [...this.connections].some(({ carriesOrders }) => carriesOrders);
-    this.retries = undefined;
+    this.faultFor = undefined;
+    this.endOutage();
     this.isDown = false;
   }
 
+  /** Refuses new connections. To accept and cut them is not enough, since a driver then keeps its open commands for the next connection. */
+  beginOutage(): void {
+    this.isInOutage = true;
+    this.listener.close();
+  }
+
+  endOutage(): void {
+    if (this.isInOutage) this.listener.listen(this.port, '127.0.0.1');
+    this.isInOutage = false;
+  }
+
   close(): void {
+    this.isInOutage = false;
     this.listener.close();
     for (const connection of this.connections) connection.hangUp();
   }
@@ -135,7 +141,7 @@ export class WriteRelay implements Traffic {
 
   private async faultOf(write: Write): Promise<Fault | undefined> {
     const held = this.barrier.pass(write);
-    return held === undefined ? this.retries?.faultFor(write) : (await held)?.fault;
+    return held === undefined ? this.faultFor?.(write) : (await held)?.fault;
   }
 
   /** Logins and heartbeats would take the place of real writes, so a connection counts only once it has carried an order. */
