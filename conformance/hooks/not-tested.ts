@@ -31,6 +31,9 @@ export const learntSchema: z.ZodType<Learnt> = z
 
 const FAULTS = 'lost requests, lost replies and errors';
 
+const ERRORS_OF_FILES =
+  'errors of a store in the data folder, such as a busy or full SQLite: hooks that take such an error for a definite response would pass';
+
 const ONE_INSTANCE =
   'several replicas of the hooks: concurrent calls went to one instance, so a lock within one process passes. A module or a command can have `replicas: 2`';
 
@@ -76,12 +79,10 @@ function leftOutOfFile({ source: { file } }: HooksTarget): readonly string[] {
 }
 
 export function learntIn(trial: HooksTrial): Partial<Learnt> {
-  const { records, accounts, fixture, hasSentRequests, history } = trial.driver;
+  const { records, accounts, fixture, hasSentRequests } = trial.driver;
   const target = trial.options.target as HooksTarget;
-  const hasOverlaps = history.calls.some(({ overlaps }) => overlaps.length > 0);
   const isReplicated = (target.replicas ?? 1) > 1 || target.isElsewhere === true;
-  const isOneOfPossiblyMany =
-    hasOverlaps && !isReplicated && (fixture.stores.length > 0 || fixture.service !== undefined);
+  const isOneOfPossiblyMany = !isReplicated && (fixture.stores.length > 0 || fixture.service !== undefined);
   return {
     records,
     canReserve: trial.canReserve,
@@ -121,6 +122,7 @@ export function notTested(learnt: Learnt, judged: readonly string[]): readonly s
   return [
     ...bypasses.toSorted(),
     ...largest.toSpliced(1, 0, ...learnt.ofFile),
+    ...(hasFiles ? [ERRORS_OF_FILES] : []),
     ...unseen.toSorted(),
     'the hooks without the sink kit or the sidecar, which runs the protocol for them',
     ...(judged.includes('hooks-reverse') ? [] : ['compensations by the hook reverse']),

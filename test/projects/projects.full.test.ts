@@ -118,7 +118,7 @@ describe('NestJS with TypeORM, under Jest in CommonJS', () => {
   const lock = ", lock: { mode: 'pessimistic_write' }";
   testWallet(project, `${JEST} src/`, { file: 'src/wallet/wallet.service.ts', lock, skipped: 'pending' });
 
-  test.each(['library', 'driver-errors'])('%s in the sandbox', (name) => {
+  test.each(['library', 'driver-errors', 'bypass'])('%s in the sandbox', (name) => {
     const statuses = project.test(`${JEST} more/${name}`).map(({ status }) => status);
     expect(new Set(statuses)).toEqual(new Set(['passed']));
   });

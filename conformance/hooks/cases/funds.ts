@@ -12,7 +12,7 @@ import type { Account, Write } from './account.ts';
 const GROWING_ROUNDS = 3;
 const LARGEST = 2 ** 52;
 const NO_BALANCE = 'the largest amount that reserve accepts is no plain balance';
-const REMEDY = 'A `ledger` can tell, as an option of the test or a field of its file (docs/hooks.md)';
+const REMEDY = 'A `ledger` can tell, as an option of the test or a field of its file (docs/reference/hooks-suite.md)';
 
 export class Funds implements FreeFunds {
   private readonly trial: HooksTrial;

@@ -112,6 +112,19 @@ const AFTER_RIVALS: readonly CauseRow[] = [
     fix: `let each hook check and change the state of \`key\` in one step, also if the key has no record yet. At a service, let release make the reservation under the idempotency key of reserve, and void it. ${SHARED_LOCK}`,
   },
   {
+    codes: ['done-without-effect'],
+    when: { after: ['concurrent copy', 'rival of its key'] },
+    cause: '{hook} takes a call that is still at work for one that has succeeded',
+    fix: 'let {hook} answer done only once the work is confirmed, and unknown until then',
+  },
+  {
+    codes: ['other-act', 'wrong-thing', 'key-shared'],
+    when: { after: ['rival of another key'] },
+    cause:
+      'concurrent calls share a variable, such as the current order or a header of the client, and one overwrites it',
+    fix: 'keep the key and the act of each call in variables of that call',
+  },
+  {
     codes: ['refused-without-reason'],
     when: { after: RIVALS, response: ['refused'] },
     cause: 'a conflict with a concurrent call, such as a duplicate key, a busy lock or a 409, is taken for a refusal',
@@ -155,7 +168,7 @@ const AFTER_FAULTS: readonly CauseRow[] = [
   },
   {
     codes: ['wrong-balance'],
-    when: { after: WITHOUT_EFFECT, moved: ['too little'], response: ['done', 'absent'] },
+    when: { after: FAULTS, moved: ['too little'], response: ['done', 'absent'] },
     cause:
       '{interrupted} answers {response} although one of its writes has failed: the error is ignored, or a retry skips that write',
     fix: 'let {interrupted} check the result of each request or write, and answer unknown unless all have succeeded',
@@ -189,10 +202,17 @@ const AFTER_FAULTS: readonly CauseRow[] = [
       codes,
       when: { ...facts, after: [...WITHOUT_EFFECT, 'kill'], at: ['provider'], response: ['unknown', 'not now'] },
       cause:
-        '{interrupted} notes its work as done before the provider has confirmed it, and a later call trusts that note',
-      fix: 'let {interrupted} record the new state only after the reply, and send the request again, under the same idempotency key, until then',
+        '{interrupted} is interrupted after an earlier write, such as a note that its work is done, and later calls take that write for the whole',
+      fix: 'let {interrupted} count as done only once its last request is confirmed, and let a repeat send the missing requests under the same idempotency keys',
     }),
   ),
+  {
+    codes: ['wrong-balance', 'hold-left'],
+    when: { after: ['lost reply'], at: ['provider'], interrupted: ['post'], response: ['unknown', 'not now'] },
+    cause:
+      '{interrupted} is interrupted between two of its writes, the first one stays, and later calls take that write for the whole',
+    fix: 'let one request do the whole step. Or let lookup answer done only after the last write, and let a repeat make the missing writes',
+  },
   {
     codes: ['look-up-lags'],
     when: { after: WITHOUT_EFFECT, interrupted: ['post', 'reverse'], response: ['done'] },

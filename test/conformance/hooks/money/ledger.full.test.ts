@@ -84,7 +84,7 @@ test.concurrent.each([
 
 test('no time is skipped for books that others may use', async () => {
   const { text, blamed } = await inFolder((dataDir) =>
-    tested((setting) => wallet('sweeper')({ ...setting, dataDir }), 'time'),
+    tested((setting) => wallet('sweeper')({ ...setting, dataDir }), 'time', { verbose: true }),
   );
   expect([blamed, text]).toEqual([[], expect.stringContaining('no time could be skipped, since the books are not in')]);
 });

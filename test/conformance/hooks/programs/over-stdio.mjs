@@ -9,5 +9,5 @@ createInterface({ input: process.stdin })
     const [number, hook, form] = line.split(' ');
     const { key, act, seconds } = Object.fromEntries(new URLSearchParams(form));
     const response = await hooks[hook]({ key, act: JSON.parse(act), seconds: Number(seconds) }).catch(() => 'unknown');
-    console.log(`${number} ${response}`);
+    process.stdout.write(`${number} ${response}\n`);
   });

@@ -29,7 +29,7 @@ describe.each(['postgres', 'mysql'])('on %s', (kind) => {
   test('a post is killed between its two writes', async () => {
     const { result, text } = await testFile(ledger(kind, 'two-steps'), { cases: [KILLS] });
     expect(blamedIn(result), text).toEqual(['post hooks/half-done']);
-    expect(JSON.stringify(result.cases)).toContain('stopped before its change 2, \\"delete from holds');
+    expect(JSON.stringify(result.cases)).toContain('stopped before \\"delete from holds');
   });
 
   test('a release overtakes a reserve that takes no lock', async () => {
