@@ -20,7 +20,10 @@ export type MergeOptions = Reporting & WorkerOptions;
 export async function merge(names: readonly string[], options: MergeOptions): Promise<number> {
   refuseOverwriting(undefined, options);
   const workers = workersFrom(options);
-  const parts = runsFrom(names);
+  const given = runsFrom(names);
+  /** `.finality/runs` also has the record that this very command has begun. */
+  const runs = given.filter(({ record }) => record.header.kind !== 'command');
+  const parts = runs.length > 0 ? runs : given;
   const whole = joined(parts);
   if (!whole.ok) {
     throw new InputError(
