@@ -48,7 +48,7 @@ export const TASK_THEOREMS = {
   },
   noBudgetOnTimeout: {
     name: 'No budget on a timeout',
-    statement: 'no timer frees the budget or settles the obligation',
+    statement: 'no timer frees the budget or settles the obligation while the task runs or compensation is owed',
     property: 'GATE-TIMEOUT',
   },
   /** The two above go by the delegator's own record, so they survive if it accepts forged evidence. This one goes by the effects. */

@@ -4,6 +4,7 @@
  */
 
 import { OPEN_OBLIGATIONS, REPEATS } from '../../model/delegation/words.ts';
+import type { Observation } from '../../model/observation.ts';
 import { defineProperty } from '../property.ts';
 import { isDone, mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter } from './owed.ts';
 
@@ -78,50 +79,54 @@ export const GATE_RELEASE = defineProperty<Release, null>({
   counterpart: (_violating, earlier) => earlier.type === 'status.received' || earlier.type === 'cancel.sent',
 });
 
-/** What the delegator is reacting to. A timeout is no evidence of compensation. */
-type Handling = 'a timeout' | 'something else';
+interface Timeout {
+  /** The delegator is reacting to a timeout, which is no evidence of compensation. */
+  readonly isTimeout: boolean;
+  readonly owed: Owed;
+}
 
-export const GATE_TIMEOUT = defineProperty<Handling, null>({
+/** Whether the delegator is reacting to a timeout after this observation of its own. */
+function isTimeoutAfter(wasTimeout: boolean, observation: Observation): boolean {
+  if (observation.type === 'timer.fired') return !REPEATS.includes(observation.timer);
+  /** The engine says that a timer has caused this step. That may be the timer of a retry too. */
+  if (observation.type === 'stepped') return observation.step === 'timer';
+  return observation.type === 'obligation' && wasTimeout;
+}
+
+export const GATE_TIMEOUT = defineProperty<Timeout, null>({
   id: 'GATE-TIMEOUT',
-  rule: 'No timeout frees a budget: the outcome is unknown, which counts as not compensated.',
+  rule: 'No timeout alone frees a budget or settles an obligation: an unknown outcome counts as not compensated.',
   clauses: ['GATE-22', 'GATE-19'],
   assumptions: [],
   kind: 'safety',
   scope: 'listed',
   exercisedWhen: 'the time of the organization is over, and it has not answered about compensation',
   observes: [
+    ...OWED_TYPES,
     'timer.fired',
     'stepped',
-    'cancel.sent',
     'cancel.refused',
-    'status.received',
-    'evidence.received',
     'identity.revoked',
     'restarted',
-    'writeoff.decided',
-    'obligation',
     'budget.released',
   ],
   monitor: ({ witness }) => ({
-    whole: 'something else',
+    whole: { isTimeout: false, owed: NOTHING_OWED },
     child: null,
-    step(whole, child, observation) {
-      if (observation.type === 'timer.fired' && observation.role !== 'organization')
-        return !REPEATS.includes(observation.timer)
-          ? { whole: 'a timeout', child, exercised: true }
-          : { whole: 'something else', child };
-      if (observation.role === 'organization') return { whole, child };
-      /** The engine says that a timer has caused this step. That may be the timer of a retry too. */
-      if (observation.type === 'stepped' && observation.step === 'timer')
-        return { whole: 'a timeout', child, exercised: true };
-      if (observation.type === 'obligation') {
-        const isClosed = !OPEN_OBLIGATIONS.includes(observation.state);
-        if (witness === 'model') return { whole, child, violated: isClosed && whole === 'a timeout' };
-        /** A recorded trace may omit the decision that has led to a write-off. */
-        return { whole: observation.state === 'written_off' ? 'something else' : whole, child };
-      }
-      const violated = observation.type === 'budget.released' && whole === 'a timeout';
-      return { whole: 'something else', child, violated };
+    step(before, child, observation) {
+      const owed = owedAfter(before.owed, observation, witness);
+      if (observation.role === 'organization') return { whole: { ...before, owed }, child };
+      const isTimeout = isTimeoutAfter(before.isTimeout, observation);
+      /** A recorded trace may omit the decision that has led to a write-off. */
+      const closesObligation =
+        witness === 'model' && observation.type === 'obligation' && !OPEN_OBLIGATIONS.includes(observation.state);
+      const isNothingOwed = before.owed.isSettled || isDone(before.owed);
+      return {
+        whole: { isTimeout, owed },
+        child,
+        exercised: isTimeout && observation.type !== 'obligation',
+        violated: before.isTimeout && !isNothingOwed && (closesObligation || observation.type === 'budget.released'),
+      };
     },
   }),
   counterpart: (_violating, earlier) => earlier.type === 'timer.fired',

@@ -129,6 +129,25 @@ describe('GATE-TIMEOUT', () => {
     expect(judged(lines).verdict).toBe('violated');
   });
 
+  describe.each([undefined, RECORDED])('A timer that frees the budget (%#)', (setting) => {
+    const verdictAfter = (lines: readonly Line[]) => judgeOf(GATE_TIMEOUT)([...lines, TIMEOUT, FREES], setting).verdict;
+
+    test.each<Row>([
+      ['has completed', [GATED, hears('completed')]],
+      ['was reversed', [GATED, REVOKES, receives('reversed')]],
+      ['was written off by a person', [GATED, REVOKES, own({ type: 'writeoff.decided' }), becomes('written_off')]],
+      ['only reads, and has failed', [delegates('read_only'), hears('failed')]],
+    ])('is right if the task %s.', (_, lines) => expect(verdictAfter(lines)).toBe('holds'));
+
+    test.each<Row>([
+      ['is running', [GATED]],
+      ['only reads, and is running', [delegates('read_only')]],
+      ['has failed', [GATED, hears('failed')]],
+      ['has completed after its revocation', [GATED, REVOKES, hears('completed')]],
+      ['is reversed only in part', [GATED, REVOKES, receives('partial')]],
+    ])('is wrong if the task %s.', (_, lines) => expect(verdictAfter(lines)).toBe('violated'));
+  });
+
   test('The timeout is the other half of the violation.', () => {
     expect(judged([TIMEOUT, becomes('compensation_unconfirmed')]).otherHalf).toBe(2);
   });
