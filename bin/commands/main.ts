@@ -37,12 +37,18 @@ export const MUTANT_RUNS = 100_000;
 
 interface MainOptions extends Reporting, WorkerOptions {
   readonly runs: string;
+  readonly minimum: string;
   readonly seed: string;
 }
 
 export function mainCommand(): Command {
   const command = new Command('main')
     .option('--runs <n>', 'seeded runs of the reference draft, which check all its properties', '200000')
+    .option(
+      '--minimum <n>',
+      'a property counts as passed only if the runs exercised it this often',
+      String(MAIN_MINIMUM),
+    )
     .option('--seed <text>', 'seed, or "random"', '1');
   return withReporting(withResume(withWorkers(command)))
     .addHelpText(
@@ -64,18 +70,21 @@ const named = (path: string): string => `examples/${basename(path)}`;
 
 async function main(options: MainOptions): Promise<number> {
   const runs = integerFrom('--runs', options.runs, 1, MOST_RUNS);
+  const minimum = integerFrom('--minimum', options.minimum, 1, MOST_RUNS);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
   const seed = freshSeed(options.seed);
   const { document: strict, act } = strictExample();
   const plan: CompositePlan = { act, scenarios: MAIN_SCENARIOS, seed };
 
-  const run = new OpenRun(headerOf('main', [named(STRICT_EXAMPLE)], { ...plan, runs }), options);
+  /** Earlier releases have no minimum in their plans, and their runs can be resumed. */
+  const recordedPlan = { ...plan, runs, ...(minimum !== MAIN_MINIMUM && { minimum }) };
+  const run = new OpenRun(headerOf('main', [named(STRICT_EXAMPLE)], recordedPlan), options);
   const { fastCheck, searched, hunted, proofs, defect, interrupted } = await withRunner(
     workers,
     async ({ runner: pool, stop, show }) => {
       const runner = journaled(pool, run);
-      const searched = await searchCampaign(runner, new CompositeSystem(REFERENCE), plan, runs, MAIN_MINIMUM, {
+      const searched = await searchCampaign(runner, new CompositeSystem(REFERENCE), plan, runs, minimum, {
         inFlight: workers * 2,
         stop,
         progress: (done) => show(`Simulating crashes, timers and partitions: ${done.runs} of ${done.of} runs`),

@@ -190,6 +190,9 @@ async function bySimulator(
   };
 }
 
+/** Two failing runs usually shrink to a schedule of the accepted length. Only if they do not, more runs are shrunk. */
+const QUICK_HUNT = { enough: 2, blockRuns: 200 };
+
 /** A row with one property, in the form of the main job's result. */
 export async function huntMutant(
   runner: RunJobs,
@@ -203,7 +206,11 @@ export async function huntMutant(
   const { id = mutant.name, title = '', atMost = Number.MAX_SAFE_INTEGER } = mutant.mutation ?? {};
   const systems = { mutant: new CompositeSystem(mutant), original: new CompositeSystem(original) };
   const hunt = { mutation: { id, title, clauses: [] }, ...systems, plan, caughtBy: [{ by: property, steps: null }] };
-  const { row, found } = await bySimulator(runner, hunt, { ...options, limit });
+  const quick = await bySimulator(runner, hunt, { ...options, ...QUICK_HUNT, limit });
+  const needsMoreRuns = quick.row.kills.some(
+    ({ steps, cleanWithoutMutation }) => steps !== null && (steps > atMost || !cleanWithoutMutation),
+  );
+  const { row, found } = needsMoreRuns ? await bySimulator(runner, hunt, { ...options, limit }) : quick;
   const [{ outcome, run, failure: summary, cleanWithoutMutation }] = row.kills as [KillResult];
   const timeline = found[0] && timelineOfKill(systems.mutant, found[0] as FoundFailure<Act, Scenario>);
   const failure = summary && { ...summary, ...(timeline && { timeline }) };
