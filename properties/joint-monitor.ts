@@ -74,6 +74,10 @@ class Tuples {
     return current;
   }
 
+  at(number: number, place: number): number {
+    return this.data[number * this.current.length + place] as number;
+  }
+
   index(): number {
     const slot = this.slotOf(this.current, 0);
     if (this.slots[slot] !== 0) return (this.slots[slot] as number) - 1;
@@ -107,6 +111,9 @@ class Tuples {
     for (let each = 0; each < this.size; each++) this.slots[this.slotOf(data, each * this.current.length)] = each + 1;
   }
 }
+
+/** A small integer has 30 bits. Monitors that share a bit count as one monitor with both memories. */
+const bitOf = (monitor: number): number => 1 << (monitor % 30);
 
 function hashOf(first: number, second: number): number {
   const hash = Math.imul(first, 0x9e3779b1) ^ Math.imul(second, 0x85ebca6b);
@@ -207,6 +214,23 @@ export class JointMonitor {
   statesOf(index: number, whole: number, child: number): readonly [whole: unknown, child: unknown] {
     const monitor = this.monitors[index] as CompiledMonitor;
     return monitor.statesOf(this.wholes.load(whole)[index] as number, this.children.load(child)[index] as number);
+  }
+
+  /** The monitors whose states differ between two tuples, as `bitOf` each. */
+  differingIn(tuple: number, other: number, ofChild: boolean): number {
+    const tuples = ofChild ? this.children : this.wholes;
+    let bits = 0;
+    for (let index = 0; index < this.monitors.length; index++)
+      if (tuples.at(tuple, index) !== tuples.at(other, index)) bits |= bitOf(index);
+    return bits;
+  }
+
+  /** The monitors that are not frozen in this tuple of the whole, as `bitOf` each. */
+  unviolatedIn(whole: number): number {
+    let bits = 0;
+    for (let index = 0; index < this.monitors.length; index++)
+      if (this.wholes.at(whole, index) !== FROZEN) bits |= bitOf(index);
+    return bits;
   }
 
   /** Of the last step. */

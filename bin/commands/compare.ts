@@ -28,6 +28,7 @@ import type { CompositeBounds } from '../../sims/systems/composite/model-checked
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../sims/workers/jobs.ts';
 import { type Reporting, setOption, typed, withReporting, withWorkers } from '../options/shared-options.ts';
+import { tuneForShortSearches } from '../options/short-searches.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint, print } from '../output/terminal.ts';
@@ -164,6 +165,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   }
   refuseIdle(given, 'drafts', (option) => option === 'set');
   const { drafts, plan, test, stages, theorems, properties, isSmall } = comparisonOf(a, b, children, options);
+  if (isSmall) tuneForShortSearches();
   const workers = isSmall && options.workers === undefined ? 1 : mostWorkers;
   const acceptance =
     options.accept === undefined ? {} : { accepted: acceptedFrom(options.accept, properties, theorems) };

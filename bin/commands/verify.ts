@@ -1,4 +1,5 @@
 /** `finality verify [FILE]`: every schedule of a composite act up to a bound, judged by every property. */
+
 import { Command, Option } from 'commander';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import {
@@ -11,6 +12,7 @@ import {
 import { SAGA_MISHAPS } from '../../sims/systems/saga/bounds.ts';
 import { ALLOWANCE_HELP, withExploration } from '../options/exploration-options.ts';
 import { type Reporting, setOption, typed, withReporting } from '../options/shared-options.ts';
+import { tuneForShortSearches } from '../options/short-searches.ts';
 import { runAndShow } from '../output/conclude.ts';
 
 export function verifyCommand(): Command {
@@ -35,6 +37,7 @@ export function verifyCommand(): Command {
     .option('--no-symmetry', 'do not treat equal children as one')
     .option('--no-dead-messages', 'keep messages that no party can receive any more')
     .option('--no-packing', 'use a whole word for every number of a state')
+    .option('--no-proofs', 'search every property of a composite, also those that are cheaper to prove')
     .option('--liveness', 'judge within these bounds whether the act always closes (for 1 or 2 children)')
     .option('--no-closure', 'do not judge whether the act always closes')
     .option('--deadlock', 'for your own system: fail if a party may wait for ever (default: a warning)')
@@ -54,7 +57,10 @@ The search cannot judge ANSWER, CLOSE and TB, nor what the bounds leave no room 
 gives their number, because they do not see every schedule. If the draft violates a property, the search may stop after
 300,000 states.
 
-Whether an act always closes (T2) is judged in small composites of one or two children, each with one kind of fault.
+For a composite, the prover is asked first for closure (T2), and for the properties whose monitors would multiply the states.
+Whatever is not proved is searched, and T1, NoSplit and NO-TIMEOUT-RELEASE always are. The report lists both groups.
+
+Without a proof, closure is judged in small composites of one or two children, each with one kind of fault.
 --liveness judges it within the bounds of the search instead. If it was not judged, the last line says so. Both make only the
 assumptions that the draft makes. A violation under --without is shown as a warning, and does not change the exit code.
 
@@ -80,6 +86,7 @@ Examples:
     )
     .action(async (file: string | undefined) => {
       const options = typed<VerifyOptions & Reporting>(command);
+      if (file === undefined && Number(options.children) <= 2) tuneForShortSearches();
       await runAndShow(options, (own) => verify(file ?? STRICT_EXAMPLE, { ...options, ...own }));
     });
 }

@@ -60,6 +60,10 @@ export const verificationResultSchema = z.object({
   depth: z.int().describe('The largest distance of any state from the initial one, in steps.'),
   bytes: z.int().describe('Memory of the visited set and of everything that grows with it.'),
   properties: z.array(exploredPropertySchema),
+  proved: z
+    .array(propertyIdSchema)
+    .optional()
+    .describe('The properties that hold by a proof, and so were left out of the search. Absent if there are none.'),
   closure: z.string().nullable().describe('How it was judged whether the act always closes; null if it was not.'),
   coverage: z.array(machineCoverageSchema),
   failures: z.array(failureSummarySchema),

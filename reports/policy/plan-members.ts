@@ -128,6 +128,7 @@ const VERIFICATION = {
       symmetry: REDUCTION,
       deadMessages: REDUCTION,
       packed: REDUCTION,
+      searchAlone: REDUCTION,
       mostStates: SEARCH_LIMIT,
       mostGraphStates: SEARCH_LIMIT,
       mostBytes: SEARCH_LIMIT,

@@ -81,6 +81,7 @@ export function aboutOf(report: Report): readonly Named[] {
         named('edges', edges),
         named('depth', depth),
         named('explored', bounded ?? 'every schedule within these bounds'),
+        ...(report.result.proved ? [named('proved, and not searched', report.result.proved.join(', '))] : []),
         ...warningFacts(report.result.warnings ?? []),
       ];
     }

@@ -50,6 +50,7 @@ function factsOf(result: VerificationResult): readonly Fact[] {
     ],
     ['Bounds', bounds.map(({ name, value }) => `${name} ${value}`).join(', ')],
     ...unclaimedFacts(result.properties),
+    ...proofFacts(result),
     ['Closure', result.closure ?? 'not judged'],
     ...(result.seededRuns === undefined ? [] : [['Cross-check', `${grouped(result.seededRuns)} seeded runs`] as const]),
     ['Reductions', reductions.join(', ') || 'none'],
@@ -59,6 +60,16 @@ function factsOf(result: VerificationResult): readonly Fact[] {
       ...schedule.map((step, index): Fact => ['Cut run', `${index + 1}. ${step}`]),
     ]),
     ...deadlockFacts(result),
+  ];
+}
+
+/** A property with an excuse was judged by seeded runs, or is not required. */
+function proofFacts({ proved, properties }: VerificationResult): readonly Fact[] {
+  if (proved === undefined) return [];
+  const searched = properties.filter(({ property, excuse }) => excuse === null && !proved.includes(property));
+  return [
+    ['Searched', searched.map(({ property }) => property).join(', '), 'always'],
+    ['Proved', `${proved.join(', ')} (--no-proofs searches these too)`, 'always'],
   ];
 }
 
@@ -82,8 +93,11 @@ function propertyTable(result: VerificationResult, paint: Paint): readonly strin
 const isLeftOut = ({ required, verdict, excuse }: ExploredProperty): boolean =>
   !required && verdict === 'not judged' && excuse?.startsWith('not claimed:') === true;
 
-const remark = (each: ExploredProperty, result: VerificationResult): string =>
-  each.excuse ?? (each.verdict === 'held' ? '' : exploredWhy(each, result));
+function remark(each: ExploredProperty, result: VerificationResult): string {
+  if (each.excuse !== null) return each.excuse;
+  if (each.verdict !== 'held') return exploredWhy(each, result);
+  return result.proved?.includes(each.property) === true ? 'proved' : '';
+}
 
 function coverageTable(coverage: readonly MachineCoverage[], paint: Paint): readonly string[] {
   const rows = coverage.map(({ role, states, statesReached, transitions, transitionsTaken }): readonly Cell[] => [

@@ -60,6 +60,8 @@ export interface VerifyOptions extends RunOptions, SettingOptions {
   readonly deadMessages?: boolean;
   readonly packing?: boolean;
   readonly closure?: boolean;
+  /** For a composite. `false` searches every property, also those that are cheaper to prove. */
+  readonly proofs?: boolean;
   readonly liveness?: boolean;
   /** For a system of one's own: a deadlock is a failure, and not just a warning. */
   readonly deadlock?: boolean;
@@ -102,7 +104,7 @@ const MAX_GRAPH_STATES = 400_000;
 /** Options that mean nothing for some kinds of input. */
 const SPECIAL = [
   ...['draft', 'children', 'allow', 'composites', 'logAccess', 'order', 'symmetry', 'deadMessages', 'packing'],
-  ...['closure', 'liveness', 'deadlock', 'without', 'runs', 'despiteLint'],
+  ...['closure', 'proofs', 'liveness', 'deadlock', 'without', 'runs', 'despiteLint'],
   ...EARLIER.map(({ row }) => row.bound.limits),
 ];
 
@@ -238,6 +240,7 @@ function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): 
     closure: closureFrom(options, bounds.composites),
     runs: integerFrom('--runs', options.runs, 0, 1_000_000),
     mostBytes,
+    ...(options.proofs === false && { searchAlone: true as const }),
   };
   const plan = classified('verification', { draft: draft.name, act, bounds, settings });
   const test = formOfDraft(draft, act);

@@ -66,7 +66,9 @@ export async function searchBoth(
 ): Promise<readonly Pair<Scene>[] | undefined> {
   const { mostStates, changes = [] } = options;
   const jobs = settings.flatMap((setting) => drafts.map((draft) => ({ draft, setting })));
-  const scenes = await inLanes(jobs, options, (job) => runner.do({ kind: 'scene', ...job, mostStates, changes }));
+  const scenes = await inLanes(jobs, options, (job) =>
+    runner.do({ kind: 'scene', ...job, mostStates, changes, skipsCovered: true }),
+  );
   if (options.stop()) return undefined;
   return settings.map((_, index) => [scenes[2 * index] as Scene, scenes[2 * index + 1] as Scene]);
 }

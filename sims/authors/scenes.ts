@@ -15,7 +15,7 @@ import type { Act } from '../composite/act.ts';
 import type { Searchable } from '../model-checker/assembly.ts';
 import { closing, FAIR, openEnds } from '../model-checker/closure.ts';
 import { type Way, wayOf } from '../model-checker/counterexample.ts';
-import { BOUNDLESS } from '../model-checker/explored.ts';
+import { BOUNDLESS, type SearchOptions } from '../model-checker/explored.ts';
 import { Rows } from '../model-checker/rows.ts';
 import { exploring } from '../model-checker/search.ts';
 import { finished, type Slices } from '../model-checker/slices.ts';
@@ -51,7 +51,7 @@ export type SceneSetting = { readonly judgedBy: 'steps' | 'closure' | 'closure w
   | { readonly plan: SagaPlan; readonly bounds: SagaBounds }
 );
 
-export interface SceneOptions {
+export interface SceneOptions extends Pick<SearchOptions, 'skipsCovered'> {
   readonly mostStates: number;
   /** Only these properties are checked; absent: all that the setting can check. */
   readonly only?: readonly PropertyId[];
@@ -83,7 +83,7 @@ export function* exploringScene(
   setting: SceneSetting,
   options: SceneOptions,
 ): Slices<Scene> {
-  const { mostStates, only, until = [], changes = [] } = options;
+  const { mostStates, only, until = [], changes = [], skipsCovered = false } = options;
   const searchable = searchableIn(draft, setting);
   const properties = judgedIn(setting).filter(({ id }) => only?.includes(id) ?? true);
   if (setting.judgedBy !== 'steps') {
@@ -104,7 +104,14 @@ export function* exploringScene(
   /** Only the children of a composite can be alike. */
   const symmetry = 'act' in setting;
   const wanted = until.length === 0 ? {} : { until };
-  const explored = yield* exploring(rows, { ...BOUNDLESS, order: 'registry steps', symmetry, mostStates, ...wanted });
+  const explored = yield* exploring(rows, {
+    ...BOUNDLESS,
+    order: 'registry steps',
+    symmetry,
+    mostStates,
+    skipsCovered,
+    ...wanted,
+  });
   return {
     states: explored.states,
     upTo: explored.ended === 'complete' ? null : explored.depth - 1,

@@ -5,6 +5,8 @@ export interface SearchOptions {
   readonly order: Order;
   /** Sorts the tuples of the children, so that states that differ only in the order of children are equal. Exact. */
   readonly symmetry: boolean;
+  /** Does not expand a state that is new to no monitor (`covered-states.ts`). Verdicts and shortest lengths stay the same. */
+  readonly skipsCovered?: boolean;
   /** False: one word for every number. Tests use it to check the packing. */
   readonly packed: boolean;
   /** The search stops when it holds more states. */

@@ -36,6 +36,7 @@ export function monitorObserver(alphabet: Alphabet, { prologue, end, roleOf, fir
     initial: step(0, 0, prologue).whole,
     prologue,
     step,
+    memories: judge,
     said: (speaker, _head, body, ofChild) => {
       const known = spoken.get(body) ?? alphabet.letter(roleOf(speaker), body, ofChild);
       spoken.set(body, known);

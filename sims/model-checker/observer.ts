@@ -31,6 +31,12 @@ export interface Said {
   readonly composite: number;
 }
 
+/** Looks into the memory of independent monitors. Each result is a set of monitors, as bits. */
+export interface MonitorMemories {
+  differingIn(memory: number, other: number, ofChild: boolean): number;
+  unviolatedIn(memoryOfWhole: number): number;
+}
+
 /** Letters are numbers; -1 means no observation. */
 export interface Observer {
   /** Names of the bits. */
@@ -40,6 +46,7 @@ export interface Observer {
   /** The observation before the first step. */
   readonly prologue: number;
   step(whole: number, child: number, letter: number): Heard;
+  readonly memories?: MonitorMemories;
   /** What the monitor with this bit remembers. */
   statesOf?(bit: number, whole: number, child: number): readonly [whole: unknown, child: unknown];
   /** `head`: which coordinator speaks, if one does. */

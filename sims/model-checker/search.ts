@@ -5,6 +5,7 @@
 
 import { MachineRefused } from '../../model/machine/table.ts';
 import { hasProperty } from '../../properties/property-set.ts';
+import { type CoveredStates, coveredStatesOf } from './covered-states.ts';
 import type { Ended, Explored, Found, Progress, SearchOptions } from './explored.ts';
 import { Frontier } from './frontier.ts';
 import { Judged, NOTHING_YET, type Sum } from './judged.ts';
@@ -65,6 +66,7 @@ class Search {
   /** The first state in which each forbidden set of facts holds. */
   private readonly bad = new Map<string, number>();
   private readonly judged: Judged;
+  private readonly covered: CoveredStates | undefined;
   private readonly ids: readonly string[];
 
   constructor(rows: Rows, options: SearchOptions) {
@@ -77,6 +79,7 @@ class Search {
     this.judged = new Judged(rows, this.byLength);
     this.ids = rows.assembly.observer?.properties ?? [];
     this.looks = options.never.length > 0 || options.visit !== undefined;
+    this.covered = options.skipsCovered === true ? coveredStatesOf(rows, options.symmetry) : undefined;
     const fields = rows.assembly.children + 1;
     this.current = new Int32Array(fields);
     this.next = new Int32Array(fields);
@@ -183,6 +186,7 @@ class Search {
   private expand(number: number): void {
     const { rows, current } = this;
     this.read(number, current);
+    if (this.covered?.admit(current) === false) return;
     this.currentNumber = number;
     this.judged.from(number, this.byLength ? this.frontier.distanceOf(number) : 0);
     rows.factsPerComposite(current, this.facts);

@@ -55,9 +55,9 @@ export class Attempt {
   private interrupted = false;
   private readonly wanted: readonly string[];
   private readonly mostViews: number;
-  private readonly summarize: Summary;
+  private readonly summarize: Summary | undefined;
 
-  constructor(wanted: readonly string[], mostViews: number, summarize: Summary) {
+  constructor(wanted: readonly string[], mostViews: number, summarize?: Summary) {
     this.wanted = wanted;
     this.mostViews = mostViews;
     this.summarize = summarize;
@@ -127,7 +127,7 @@ export class Attempt {
     this.views.set(setting, (this.views.get(setting) ?? 0) + views.length);
     this.tables.push(moves.reactions);
     for (const id of exercisedIn(moves, fixpoint)) this.exercised.add(id);
-    if (!isSummed) return;
+    if (!isSummed || this.summarize === undefined) return;
     /** Without a log, the head says what has been decided. */
     const wholeOf = ({ heads, shared }: View): number => (moves.problem.ghost === undefined ? heads : shared);
     const pairs = new Map(views.map((view) => [wholeOf(view) * moves.locals.all.length + view.local, view]));

@@ -38,6 +38,7 @@ test.each(sampleOf(FILES, 6))('%s', async (file) => {
     allow,
     children: 2,
     liveness: true,
+    proofs: false,
     runs: 0,
     maxStates,
   });

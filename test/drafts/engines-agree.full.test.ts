@@ -22,7 +22,10 @@ const verdictIn = ({ result }: Judged, id: string) =>
 const proved = async (draft: DraftDefinition, id: string, allow: string) =>
   verdictIn(await prove({ draft, allow, runs: 0 }), id);
 const searched = async (draft: DraftDefinition, id: string, allow: string, children = 2) =>
-  verdictIn(await verify(STRICT_EXAMPLE, { draft, allow, children, runs: 0, liveness: id === 'T2' }), id);
+  verdictIn(
+    await verify(STRICT_EXAMPLE, { draft, allow, children, runs: 0, proofs: false, liveness: id === 'T2' }),
+    id,
+  );
 const simulated = async (draft: DraftDefinition, id: string, faults: string) =>
   verdictIn(await simulate(STRICT_EXAMPLE, { draft, faults, runs: 400, workers: 1 }), id);
 

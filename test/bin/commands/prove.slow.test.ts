@@ -135,7 +135,7 @@ fullTest(
 
 for (const name of ['third-crash', 'three-votes'])
   searchTest(`the default search of verify passes ${name}`, () => {
-    expect(run('verify --draft', unbounded(name))).toMatchObject({ code: 0 });
+    expect(run('verify --no-proofs --draft', unbounded(name))).toMatchObject({ code: 0 });
   });
 
 fullTest('compare searches larger composites for a claim that has no proof', () => {

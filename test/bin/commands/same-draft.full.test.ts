@@ -6,7 +6,12 @@ const { finality, remove } = folder();
 afterAll(remove);
 const run = (command: string) => finality(command.split(' '));
 
-describe.each(['verify --children 2 --runs 0 --liveness', 'verify --children 2 --runs 0', 'prove'])('%s', (command) => {
+describe.each([
+  'verify --children 2 --runs 0 --liveness --no-proofs',
+  'verify --children 2 --runs 0 --no-proofs',
+  'verify --children 2 --runs 0',
+  'prove',
+])('%s', (command) => {
   test('fails closure without A7', () => {
     const { code, out } = run(`${command} --allow coordinator-crash --draft reference+A7=off`);
     expect(out).toMatch(/^FAIL +no decision is ever written: the coordinator stops before any child has prepared/);

@@ -79,15 +79,16 @@ describe('finality verify', () => {
   });
 
   it.each([
-    ['two composites', ['--composites', '2']],
-    ['a log in three steps', ['--log-access', 'split']],
-    ['a child that is stopped by law', ['--stops', '1']],
-    ['a draft without a log', ['--draft', 'reference+profile=mitigation_nocdl']],
-  ])('judges closure beside a search of %s', (_, options) => {
+    ['two composites', ['--composites', '2'], 'proved'],
+    ['a log in three steps', ['--log-access', 'split'], 'proved'],
+    ['a child that is stopped by law', ['--stops', '1'], 'proved'],
+    ['the same without proofs', ['--stops', '1', '--no-proofs'], 'small composites'],
+    ['a draft without a log', ['--draft', 'reference+profile=mitigation_nocdl'], 'small composites'],
+  ])('judges closure beside a search of %s', (_, options, method) => {
     const { out } = finality('verify', '--children', '1', ...SMALL.slice(2), ...options, '--json');
     const { properties, closure } = resultOf(out);
     expect(properties.find(({ property }) => property === 'T2')).toMatchObject({ verdict: 'held', required: true });
-    expect(closure).toContain('small composites');
+    expect(closure).toContain(method);
   });
 
   it('says in its last line that closure was not judged, and refuses to leave out what it is asked for', () => {

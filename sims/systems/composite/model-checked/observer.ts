@@ -94,6 +94,7 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     initial: step(0, 0, prologue).whole,
     prologue,
     step,
+    memories: judge,
     statesOf: (bit, whole, child) => judge.statesOf(bit, whole, child),
     said: (speaker, head, body, ofChild) => {
       const isOfTable = speaker !== 'engine';

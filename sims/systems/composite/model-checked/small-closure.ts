@@ -38,11 +38,17 @@ export function smaller(act: Act, preparing: number): Act {
   return withChildren(act, (index) => isKept[index] === true);
 }
 
+const scenesOf = (draft: Draft): typeof SCENES =>
+  fairnessOf(draft).owesNoAnswer === true ? [...SCENES, CUT_OFF] : SCENES;
+
+/** What a proof must cover in order to replace the scenes. */
+export const faultsOfAllScenes = (draft: Draft): CompositeBounds =>
+  Object.assign({ ...CALM }, ...scenesOf(draft).map(({ bounds }) => bounds));
+
 /** Ends with the first scene that does not close. */
 export function closingSmall(draft: Draft, act: Act, mostStates = MOST_STATES): Slices<Closure> {
-  const fairness = fairnessOf(draft);
-  const scenes = [...SCENES, ...(fairness.owesNoAnswer === true ? [CUT_OFF] : [])].map(({ children, bounds }) =>
+  const scenes = scenesOf(draft).map(({ children, bounds }) =>
     searchableComposite(draft, smaller(act, children), { ...CALM, ...bounds }),
   );
-  return closing(scenes, property('T2'), Math.min(mostStates, MOST_STATES), fairness);
+  return closing(scenes, property('T2'), Math.min(mostStates, MOST_STATES), fairnessOf(draft));
 }

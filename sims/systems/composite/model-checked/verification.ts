@@ -1,13 +1,13 @@
 /**
  * Searches every schedule of a composite up to a bound, judged by every property that needs neither a clock nor the end
  * of a run. If a draft violates something, it is searched again in the order of registry steps, for the shortest
- * schedules.
+ * schedules. What is cheaper to prove than to search is proved first (`proved-first.ts`).
  */
 
 import { startOf, type Tables, withoutEffect } from '../../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { faultHints, unreachedChanges } from '../../../../model/composite/unreached-changes.ts';
-import { judgementFor, type PropertyId } from '../../../../properties/property.ts';
+import { judgementFor, type Property, type PropertyId } from '../../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../../properties/registry.ts';
 import type { VerificationResult } from '../../../../properties/results/result.ts';
 import type { Act } from '../../../composite/act.ts';
@@ -29,6 +29,7 @@ import { allowedNames } from './allowances.ts';
 import { type CompositeBounds, namedBounds } from './bounds.ts';
 import { type Estimate, tooLarge } from './estimate.ts';
 import { BY_STEP } from './observer.ts';
+import { provingClosure, provingCostlyMonitors } from './proved-first.ts';
 import { searchableComposite } from './scene.ts';
 import { inSeededRuns } from './seeded-runs.ts';
 import { closingSmall, SMALL_SCENES } from './small-closure.ts';
@@ -45,7 +46,13 @@ export interface VerificationOptions extends Reductions, Pick<SearchOptions, 'or
   readonly mostGraphStates: number;
   /** Number of additional seeded runs for what the search cannot judge; 0: none. */
   readonly runs: number;
+  /** The prover is not asked. */
+  readonly searchAlone?: true;
 }
+
+/** It has no tables, since a transition that only a proof of closure reaches was not searched for the other properties. */
+const PROVED_CLOSURE: Closure = { verdict: 'held', setting: {}, tables: [], states: 0, stuck: null, lasso: null };
+const PROVED_CLOSURE_TEXT = 'proved for any number of children, with crashes, outages, lost messages and refusals';
 
 /** Limit for a wrong draft, which may have endlessly many states that show nothing new. */
 const AMPLE_STATES = 300_000;
@@ -60,18 +67,22 @@ export function* verifying(
   const system = new CompositeSystem(draft);
   const inRuns = yield* counting('seeded runs', inSeededRuns(system, act, bounds, options.runs));
   const searched = searchableComposite(draft, act, bounds);
-  const rows = new Rows(searched.assembly(BY_STEP), options);
-  const estimate = yield* tooLarge(draft, act, bounds, BY_STEP, options);
+  /** A draft that fails a seeded run is searched only until its violations are found, so proofs would save little. */
+  const triesProofs = options.searchAlone !== true && inRuns.violated.size === 0;
+  const provedMonitors = triesProofs ? yield* provingCostlyMonitors(draft, act, bounds) : [];
+  const monitors = BY_STEP.filter(({ id }) => !provedMonitors.includes(id));
+  const rows = new Rows(searched.assembly(monitors), options);
+  const estimate = yield* tooLarge(draft, act, bounds, monitors, options);
   /** A search that cannot fit is not started: the result has one state and the reason. */
   const mostStates = estimate === undefined ? options.mostStates : 0;
-  const claimed = BY_STEP.filter((each) => isRequired(each, draft)).map(({ id }) => id);
+  const claimed = monitors.filter((each) => isRequired(each, draft)).map(({ id }) => id);
   const ample = { states: AMPLE_STATES, violated: claimed };
   /** A draft that has passed the seeded runs is likely to be searched to the end. */
   const groupedFrom = inRuns.runs > 0 && inRuns.violated.size === 0 ? LARGE_LEVEL : undefined;
   const all = yield* exploring(rows, { ...options, mostStates, never: [], ample, groupedFrom });
   const violated = all.violated.filter(({ id }) => !isLeftOut(property(id as PropertyId), draft));
-  const explored: Explored = { ...all, violated };
-  const ways = yield* waysOf(searched, options, rows, explored);
+  const explored: Explored = { ...all, violated, exercised: [...all.exercised, ...provedMonitors] };
+  const ways = yield* waysOf(searched, monitors, options, rows, explored);
   const closed = yield* closureOf(draft, act, bounds, options, explored);
   const judgedDraft = { ...draft, properties: PROPERTIES, judgement: judgementFor(draft.switches) };
   const found = [
@@ -86,6 +97,20 @@ export function* verifying(
   const tables = [rows.reactions, ...(closed?.tables ?? [])];
   const isPass = explored.ended === 'complete' && found.length === 0;
   const warnings = isPass && draft.written !== undefined ? unreachedWarnings(draft, tables, bounds) : [];
+  const properties = PROPERTIES.map((each) =>
+    withoutOccasion(
+      judgedBeside(judged(each, draft, act, bounds, explored, closed, options.closure), draft, inRuns, {
+        scope: options.closure,
+        isComplete: explored.ended === 'complete',
+      }),
+      unseen(draft, act, bounds, options.closure.kind !== 'left out'),
+    ),
+  );
+  const isClosureProved = closed === PROVED_CLOSURE;
+  const isHeld = (id: PropertyId): boolean =>
+    properties.some((each) => each.property === id && each.verdict === 'held');
+  const proved = [...(isClosureProved ? ['T2'] : []), ...provedMonitors].filter(isHeld);
+  const closureScope = options.closure.kind === 'small' ? SMALL_SCENES : 'within the same bounds';
   const result: VerificationResult = {
     draft: draft.name,
     composite: act.compositeId,
@@ -93,16 +118,9 @@ export function* verifying(
     bounds: namedBounds(bounds),
     ...searchResult(explored, options),
     ...(estimate !== undefined && { bounded: doesNotFit(estimate, options) }),
-    properties: PROPERTIES.map((each) =>
-      withoutOccasion(
-        judgedBeside(judged(each, draft, act, bounds, explored, closed, options.closure), draft, inRuns, {
-          scope: options.closure,
-          isComplete: explored.ended === 'complete',
-        }),
-        unseen(draft, act, bounds, options.closure.kind !== 'left out'),
-      ),
-    ),
-    closure: closureWords(closed, options.closure.kind === 'small' ? SMALL_SCENES : 'within the same bounds'),
+    properties,
+    ...(proved.length > 0 && { proved }),
+    closure: isClosureProved ? PROVED_CLOSURE_TEXT : closureWords(closed, closureScope),
     coverage: coverageOf(rows.reactions, explored.took),
     failures: found.map(({ summary }) => summary),
     ...(warnings.length > 0 && { warnings }),
@@ -134,12 +152,16 @@ function* closureOf(
   draft: Draft,
   act: Act,
   bounds: CompositeBounds,
-  { closure, mostGraphStates, mostStates }: VerificationOptions,
+  { closure, mostGraphStates, mostStates, searchAlone }: VerificationOptions,
   { ended }: Explored,
 ): Slices<Closure | undefined> {
   if (closure.kind === 'left out' || ended === 'interrupted') return undefined;
-  if (closure.kind === 'small')
-    return isRequired(property('T2'), draft) ? yield* closingSmall(draft, act, mostStates) : undefined;
+  if (closure.kind === 'small') {
+    if (!isRequired(property('T2'), draft)) return undefined;
+    /** After an incomplete search nothing passes, so only a counterexample could count. */
+    const isProved = searchAlone !== true && ended === 'complete' && (yield* provingClosure(draft, act));
+    return isProved ? PROVED_CLOSURE : yield* closingSmall(draft, act, mostStates);
+  }
   const limit = Math.min(mostGraphStates, mostStates);
   return yield* closing(
     [searchableComposite(draft, act, bounds)],
@@ -152,6 +174,7 @@ function* closureOf(
 /** The shortest schedule in registry steps, or the known one if the second search ends early. */
 function* waysOf(
   searched: Searchable,
+  monitors: readonly Property[],
   options: VerificationOptions,
   rows: Rows,
   { violated, ended }: Explored,
@@ -160,7 +183,7 @@ function* waysOf(
   if (options.order === 'registry steps' || ended === 'interrupted') return ways;
   /** A search that did not end breadth first would not end in this order either. */
   const mostStates = ended === 'ample' ? AMPLE_STATES : options.mostStates;
-  const shortest = yield* shortestWays(searched, BY_STEP, [...ways.keys()], { ...options, mostStates, never: [] });
+  const shortest = yield* shortestWays(searched, monitors, [...ways.keys()], { ...options, mostStates, never: [] });
   for (const [{ id }, way] of shortest) if (way.length < (ways.get(id)?.length ?? Infinity)) ways.set(id, way);
   return ways;
 }

@@ -106,7 +106,9 @@ const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) 
     const steps = edges.map(({ step }) =>
       JSON.stringify([observationsOf({ rows, nameOf }, step), step.armed, `${step.violated}`]),
     );
-    const { properties } = finished(verifying(draft, act, { ...bounds, composites: 1 }, optionsFor(bounds))).result;
+    const { properties } = finished(
+      verifying(draft, act, { ...bounds, composites: 1 }, { ...optionsFor(bounds), searchAlone: true }),
+    ).result;
     return { properties, behaviour: [edges.length, ...new Set(steps)] };
   },
   prove(draft, act, bounds) {
@@ -129,7 +131,7 @@ const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) 
   },
   generic(draft, act, bounds) {
     const { properties, states, edges } = finished(
-      verifyingOpenDraft(draft, act, { ...bounds, composites: 1 }, optionsFor(bounds)),
+      verifyingOpenDraft(draft, act, { ...bounds, composites: 1 }, { ...optionsFor(bounds), searchAlone: true }),
     ).result;
     const runs = new Campaign(new OpenCompositeSystem(draft), runsOf(draft, act)).block(0, 100, true);
     return { properties, behaviour: [states, edges, runs.hashes.join(), runs.violations] };

@@ -1,0 +1,51 @@
+/**
+ * What `verify` asks the prover before it searches. A proof covers any number of children of the act's kinds, and any number of
+ * each allowed fault, so it covers the bounded search that it replaces. Whatever is not proved here is searched.
+ */
+import type { Draft } from '../../../../model/composite/draft.ts';
+import type { PropertyId } from '../../../../properties/property.ts';
+import { type Act, groupOf } from '../../../composite/act.ts';
+import type { Slices } from '../../../model-checker/slices.ts';
+import { Attempt } from '../../../prover/attempt.ts';
+import { eachUpTo } from '../proved/faults.ts';
+import { problemsOf } from '../proved/provable.ts';
+import type { CompositeBounds } from './bounds.ts';
+import { faultsOfAllScenes, smaller } from './small-closure.ts';
+
+/** The memories of these monitors multiply the states of a search. Theorem 1, NoSplit and NO-TIMEOUT-RELEASE are always searched. */
+const COSTLY_MONITORS: readonly PropertyId[] = ['I3', 'I4', 'A1', 'A3', 'DURA', 'LIFE', 'HOLD'];
+
+/** A larger invariant would cost more than it saves. */
+const MAX_VIEWS = 20_000;
+
+const countPreparing = ({ children }: Act): number => children.filter((child) => groupOf(child) === 'preparing').length;
+
+/** A property that never comes up is left out, so that the search says why it was not exercised. */
+function* provedAmong(
+  ids: readonly PropertyId[],
+  draft: Draft,
+  acts: readonly Act[],
+  faults: CompositeBounds,
+): Slices<readonly PropertyId[]> {
+  const attempt = new Attempt(ids, MAX_VIEWS);
+  const problems = acts.flatMap((act) => problemsOf(draft, act, eachUpTo(faults, 1)));
+  yield* attempt.trying([{ name: 'proof', problems }]);
+  return ids.filter((id) => attempt.exercised.has(id) && !attempt.unproved.has(id));
+}
+
+export function* provingCostlyMonitors(draft: Draft, act: Act, bounds: CompositeBounds): Slices<readonly PropertyId[]> {
+  /** The search of one child is cheaper than a proof, and a view has only one composite. */
+  if (act.children.length < 2 || countPreparing(act) === 0 || bounds.composites > 1) return [];
+  return yield* provedAmong(COSTLY_MONITORS, draft, [act], bounds);
+}
+
+/** Whether Theorem 2 is proved for the children and the faults of every scene of `closingSmall`. */
+export function* provingClosure(draft: Draft, act: Act): Slices<boolean> {
+  /** The ranking follows a required child that prepares. */
+  if (countPreparing(act) === 0) return false;
+  /** If the first or the last child has a machine of its own, a lone child may be of a kind that no pair has. */
+  const sizes = draft.written?.starts === undefined ? [2] : [2, 1];
+  const acts = sizes.map((size) => smaller(act, size));
+  const proved = yield* provedAmong(['T2'], draft, acts, faultsOfAllScenes(draft));
+  return proved.includes('T2');
+}

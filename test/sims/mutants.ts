@@ -1,0 +1,42 @@
+/** Every mutation of the machines of composites, tasks and sagas, each with a small setting that suits it. */
+import { type Draft, parseDraft, withoutMutation } from '../../model/composite/draft.ts';
+import { MUTATIONS } from '../../model/composite/mutations.ts';
+import { GATE_FAMILY } from '../../model/delegation/draft.ts';
+import type { FamilyDraft } from '../../model/family/family.ts';
+import { trusted } from '../../model/input.ts';
+import { SAGA_FAMILY } from '../../model/saga/draft.ts';
+import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
+import { taskExample } from '../../runs/inputs/examples.ts';
+import type { NamedSetting } from '../../sims/authors/compared-scenes.ts';
+import { settingsOfTask, usualSagaSettings } from '../../sims/authors/family-settings.ts';
+import { boundsOf, EXPLORED_MUTANTS, type ExploredMutant } from '../../sims/systems/composite/model-checked/mutants.ts';
+import { actFor } from './systems/composite/model-checked/explored-mutant.ts';
+
+export interface Mutant {
+  readonly draft: Draft | FamilyDraft;
+  readonly original: Draft | FamilyDraft;
+  readonly setting: NamedSetting;
+}
+
+export const COMPOSITE_MUTANTS = MUTATIONS.map(({ id }) => {
+  const row: ExploredMutant = EXPLORED_MUTANTS.find((each) => each.id === id) ?? { id, bounds: {} };
+  const draft = trusted(parseDraft(`reference+${id}${row.under ?? ''}`));
+  const judgedBy = row.liveness === true ? 'closure' : 'steps';
+  const setting = { name: id, judgedBy, act: actFor(row), bounds: boundsOf(row) } as const;
+  return { draft, original: withoutMutation(draft), setting };
+});
+
+const PURCHASE = delegationFrom(taskExample('purchase'));
+
+export const TASK_MUTANTS: readonly Mutant[] = GATE_FAMILY.mutations.map(({ id }) => {
+  const draft = trusted(GATE_FAMILY.parse(`gate-reference+${id}`));
+  const [setting] = settingsOfTask({ ...PURCHASE, taskClass: draft.mutation?.taskClass ?? PURCHASE.taskClass });
+  return { draft, original: GATE_FAMILY.withoutMutation(draft), setting: setting as NamedSetting };
+});
+
+export const SAGA_MUTANTS: readonly Mutant[] = SAGA_FAMILY.mutations.map(({ id }) => {
+  const draft = trusted(SAGA_FAMILY.parse(`saga-reference+${id}`));
+  return { draft, original: SAGA_FAMILY.withoutMutation(draft), setting: usualSagaSettings()[0] as NamedSetting };
+});
+
+export const ALL_MUTANTS: readonly Mutant[] = [...COMPOSITE_MUTANTS, ...TASK_MUTANTS, ...SAGA_MUTANTS];

@@ -1,0 +1,77 @@
+/** `verify` reports the same with and without its proofs. No seeded run comes first here, so the prover meets every wrong draft. */
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { type Draft, REFERENCE } from '../../../../../model/composite/draft.ts';
+import type { VerificationResult } from '../../../../../properties/results/result.ts';
+import { draftFrom } from '../../../../../runs/inputs/documents.ts';
+import { packaged, STRICT_EXAMPLE } from '../../../../../runs/inputs/examples.ts';
+import { verify } from '../../../../../runs/library/verify.ts';
+import type { Act } from '../../../../../sims/composite/act.ts';
+import { BOUNDLESS } from '../../../../../sims/model-checker/explored.ts';
+import { finished } from '../../../../../sims/model-checker/slices.ts';
+import { CALM, type CompositeBounds } from '../../../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../../../sims/systems/composite/model-checked/scene.ts';
+import { verifying } from '../../../../../sims/systems/composite/model-checked/verification.ts';
+import { sampleOf } from '../../../../search.ts';
+import { COMPOSITE_MUTANTS } from '../../../mutants.ts';
+
+const PROVABLE = ['T2', 'I3', 'I4', 'A1', 'A3', 'DURA', 'LIFE', 'HOLD'];
+const OPTIONS = {
+  ...BOUNDLESS,
+  symmetry: true,
+  deadMessages: true,
+  closure: { kind: 'small' },
+  mostGraphStates: 1,
+  runs: 0,
+} as const;
+
+const violationsIn = ({ failures }: VerificationResult): Readonly<Record<string, number>> =>
+  Object.fromEntries(failures.map(({ property, steps }) => [property, steps]));
+
+function expectSameViolations(draft: Draft, act: Act, bounds: CompositeBounds): VerificationResult {
+  const withProofs = finished(verifying(draft, act, bounds, OPTIONS)).result;
+  const searchAlone = finished(verifying(draft, act, bounds, { ...OPTIONS, searchAlone: true })).result;
+  expect(searchAlone.proved).toBeUndefined();
+  expect(violationsIn(withProofs)).toEqual(violationsIn(searchAlone));
+  return withProofs;
+}
+
+test('the report says what was proved and what was searched, and `proofs: false` searches everything', async () => {
+  const options = { children: 2, allow: 'child-crash,log-outage', runs: 0 };
+  const withProofs = await verify(STRICT_EXAMPLE, options);
+  const searchAlone = await verify(STRICT_EXAMPLE, { ...options, proofs: false });
+  expect([withProofs.result.proved, searchAlone.result.proved]).toEqual([PROVABLE, undefined]);
+  expect(withProofs.result.properties).toEqual(searchAlone.result.properties);
+  expect(withProofs.result.states).toBeLessThan(searchAlone.result.states);
+  expect(withProofs.text).toMatch(/^Searched +T1, NoSplit, .*NO-TIMEOUT-RELEASE\nProved +T2, I3, /m);
+});
+
+test('closure is not proved if a child may stay cut off from the log', () => {
+  const result = expectSameViolations(draftFrom('reference+A6_scope=global'), plainAct(2), CALM);
+  expect(violationsIn(result)).toHaveProperty('T2');
+});
+
+test('nothing counts as proved if the search has stopped early', () => {
+  const { result } = finished(verifying(REFERENCE, plainAct(2), CALM, { ...OPTIONS, mostStates: 10 }));
+  expect([result.proved, result.properties.filter(({ verdict }) => verdict === 'held')]).toEqual([undefined, []]);
+});
+
+/** A wrong proof could hide these mutations. The others are caught by a property that is always searched. */
+const AT_RISK = COMPOSITE_MUTANTS.filter(({ draft }) => PROVABLE.includes(draft.mutation?.caughtBy ?? ''));
+const OTHERS = COMPOSITE_MUTANTS.filter((mutant) => !AT_RISK.includes(mutant));
+
+test.each([...AT_RISK, ...sampleOf(OTHERS, 12)])('$draft.name', ({ draft, setting }) => {
+  expectSameViolations(draft, setting.act, setting.bounds);
+});
+
+const EXAMPLES = readdirSync(packaged('examples/drafts')).filter((file) => file.endsWith('.ts'));
+
+test.each(sampleOf(EXAMPLES, 9, 2))('%s', async (file) => {
+  const { default: draft } = await import(packaged(`examples/drafts/${file}`));
+  /** The generic engine has no prover, so a short search shows that the option changes nothing there. */
+  const limit = draftFrom(file, draft).written?.isOpen === true ? { maxStates: 500 } : {};
+  const options = { draft, children: 2, allow: 'log-outage', runs: 0, ...limit };
+  const withProofs = await verify(STRICT_EXAMPLE, options);
+  const searchAlone = await verify(STRICT_EXAMPLE, { ...options, proofs: false });
+  expect(violationsIn(withProofs.result)).toEqual(violationsIn(searchAlone.result));
+});
