@@ -1,18 +1,14 @@
-/**
- * How soon a spec author gets an answer, beside release 0.7.0, in seconds of processor time. It needs Linux.
- * An argument names a checkout of that release which is installed and built already.
- */
+/** How soon a spec author gets each answer of `compare`, in seconds of processor time. It needs Linux. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { buildOfCommit, buildOfWorkingTree, type Side } from './support/builds.ts';
+import { buildOfWorkingTree } from './support/builds.ts';
 
-const RELEASE = '57b791fc';
 const TICKS_PER_SECOND = 100;
-const DRAFT = resolve('examples/drafts/hold-escalation-releases.ts');
+const { command } = buildOfWorkingTree();
 const work = mkdtempSync(join(tmpdir(), 'bench-'));
 
 /** `children`: of those that have ended. */
@@ -24,44 +20,38 @@ function secondsOf(pid: number | undefined): { readonly own: number; readonly ch
   return { own: (user + system) / TICKS_PER_SECOND, children: (childUser + childSystem) / TICKS_PER_SECOND };
 }
 
-/** `answer`: until the line that Theorem 1 is broken. */
-async function measured(
-  { command }: Side,
-  words: readonly string[],
-  exitCode: number,
-): Promise<Record<'answer' | 'end', number>> {
+/** The seconds until each of these lines is printed, and then the seconds until the end. */
+async function secondsUntil(lines: readonly RegExp[], example: string, exitCode: number): Promise<readonly number[]> {
   const before = secondsOf(process.pid).children;
+  const words = ['compare', 'reference', resolve(`examples/drafts/${example}.ts`)];
   const child = spawn(process.execPath, [command, ...words], { cwd: work, stdio: ['ignore', 'pipe', 'ignore'] });
-  let answer: number | undefined;
+  const seconds: number[] = [];
   createInterface(child.stdout).on('line', (line) => {
-    if (!/^broken +Theorem 1 /.test(line)) return;
+    if (lines[seconds.length]?.test(line) !== true) return;
     const { own, children } = secondsOf(child.pid);
-    answer = own + children;
+    seconds.push(own + children);
   });
   const [code] = await once(child, 'close');
-  if (code !== exitCode) throw new Error(`${command} ${words.join(' ')} has exited with ${code}`);
-  const end = secondsOf(process.pid).children - before;
-  return { answer: answer ?? end, end };
-}
-
-function report(what: string, release: number, now: number): void {
-  process.stdout.write(
-    `${what.padEnd(36)}${release.toFixed(1)} s, now ${now.toFixed(1)} s, ratio ${(now / release).toFixed(2)}\n`,
-  );
+  if (code !== exitCode || seconds.length < lines.length)
+    throw new Error(`${words.join(' ')} has exited with ${code}, after ${seconds.length} of the expected lines`);
+  return [...seconds, secondsOf(process.pid).children - before];
 }
 
 try {
-  const [release, now] = [buildOfCommit(RELEASE, work, process.argv[2]), buildOfWorkingTree()];
-  const compare = ['compare', 'reference', DRAFT];
-  const [before, after] = [await measured(release, compare, 1), await measured(now, compare, 1)];
-  report('compare: Theorem 1 is broken', before.end, after.answer);
-  report('compare: the end', before.end, after.end);
-  const others = {
-    'verify --children 1 --allow none': ['verify', '--children', '1', '--allow', 'none'],
-    'reading the draft': ['draft', 'show', DRAFT, '--chart', 'log'],
-  };
-  for (const [what, words] of Object.entries(others))
-    report(what, (await measured(release, words, 0)).end, (await measured(now, words, 0)).end);
+  const [broken = 0, unsafeEnd = 0] = await secondsUntil([/^broken +Theorem 1 /], 'hold-escalation-releases', 1);
+  process.stdout.write(
+    `an unsafe change: Theorem 1 after ${broken.toFixed(1)} s, the end after ${unsafeEnd.toFixed(1)} s\n`,
+  );
+  const [claims = 0, repairs = 0, end = 0] = await secondsUntil(
+    [/^proved .*dishonest/, /^repairs /],
+    'hold-escalation',
+    0,
+  );
+  const forRepairs = repairs - claims;
+  const share = (forRepairs / (end - forRepairs)).toFixed(2);
+  process.stdout.write(
+    `a safe change: the claims after ${claims.toFixed(1)} s, the end after ${end.toFixed(1)} s; the line on repairs adds ${share}\n`,
+  );
 } finally {
   rmSync(work, { recursive: true, force: true });
 }

@@ -34,12 +34,22 @@ const built =
   (...args: readonly string[]) =>
   ({ command }: Side): readonly string[] => [command, ...args];
 
+/** The arguments with which a side's `npm start` runs the command, once it has built that. */
+function mainJobOf({ root }: Side): readonly string[] {
+  const words: string[] = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).scripts.start.split(' ');
+  return words.slice(words.indexOf('main'));
+}
+
 /** The arguments of Node for each row, and the exit code that shows that the work was done. */
 const ROWS: Readonly<Record<string, { readonly args: (side: Side) => readonly string[]; readonly exit: number }>> = {
   sim: { args: built('sim', STRICT, '--runs', '100000'), exit: 0 },
   mutant: { args: built('sim', STRICT, '--draft', 'reference+M-20'), exit: 1 },
   start: { args: ({ root }) => [NPM, '--prefix', root, 'start'], exit: 0 },
+  main: { args: (side) => [side.command, ...mainJobOf(side)], exit: 0 },
+  test: { args: ({ root }) => [NPM, '--prefix', root, 'test'], exit: 0 },
   verify: { args: built('verify'), exit: 0 },
+  verify2: { args: built('verify', '--children', '2'), exit: 0 },
+  compare: { args: built('compare', 'reference', resolve('examples/drafts/hold-escalation-releases.ts')), exit: 1 },
   verify4: { args: built('verify', '--children', '4'), exit: 0 },
   check: { args: built('check', JOURNAL), exit: 0 },
   saga: { args: built('saga', JOURNAL), exit: 0 },

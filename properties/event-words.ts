@@ -37,11 +37,26 @@ export function formOf(observation: Observation): StepForm | undefined {
 /** The words of each observation of a trace. The reply to a write does not say what was to be written, but its request does. */
 export function traceWords(trace: readonly Observation[]): readonly string[] {
   const attempts = new Map<string, string | undefined>();
-  return trace.map((observation) => {
+  return trace.map((observation, index) => {
     const writer = `${observation.composite}\n${observation.party}`;
     if (observation.type === 'log.invoked' && observation.operation === 'cas') attempts.set(writer, observation.value);
-    return wordsOf(observation, attempts.get(writer));
+    const attempted = attempts.get(writer);
+    const isBareRefusal = observation.type === 'log.answered' && observation.outcome === 'refused_no_value';
+    const why =
+      isBareRefusal && attempted === 'COMMIT' ? whyCommitIsRefused(observation, trace.slice(0, index)) : undefined;
+    return why === undefined ? wordsOf(observation, attempted) : `writes COMMIT: refused, ${why}`;
   });
+}
+
+/** Undefined if the write may have lost to another one. Only a trace that an engine begins shows every change of the log. */
+function whyCommitIsRefused({ composite, role }: Observation, earlier: readonly Observation[]): string | undefined {
+  const own = earlier.filter((each) => each.composite === composite);
+  const issued = own.find((each) => each.type === 'composite.issued');
+  if (issued?.role !== 'engine' || own.some(({ type }) => type === 'log.effective')) return undefined;
+  if (role === 'child') return 'because the log takes no COMMIT from a child';
+  const hasPromised = (child: string): boolean => own.some(({ type, party }) => type === 'prepared' && party === child);
+  const missing = issued.children.find(({ child, required }) => required && !hasPromised(child));
+  return missing === undefined ? 'although the log is empty' : `because ${missing.child} has not promised`;
 }
 
 export const eventWords = (observation: Observation): string => wordsOf(observation, undefined);

@@ -19,7 +19,7 @@ export const COMPOSITE_THEOREMS = {
   },
   atomicityDespiteLies: {
     name: 'Theorem 1, dishonest coordinator',
-    statement: 'the same holds whatever the coordinator sends or writes',
+    statement: 'Theorem 1 holds whatever the coordinator sends or writes',
     property: 'T1',
     coordinator: 'dishonest',
   },

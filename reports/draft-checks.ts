@@ -78,17 +78,18 @@ function propertyChecks(result: ComparisonResult): readonly Check[] {
   });
 }
 
-function evidenceOfDifference(
-  { property, rule, clauses, setting, schedule, parting, timeline }: TellingSchedule,
-  { drafts: [first, second], options }: ComparisonResult,
-): Evidence {
+export const settingText = ({ setting, composite }: TellingSchedule): string =>
+  composite === undefined ? setting : `${setting}; of several composites, only the steps of ${composite} are shown`;
+
+function evidenceOfDifference(run: TellingSchedule, { drafts: [first, second], options }: ComparisonResult): Evidence {
+  const { property, rule, clauses, schedule, parting, timeline } = run;
   const instead = parting === null || parting.instead.length === 0 ? ['nothing of the kind'] : parting.instead;
   return {
     id: null,
     label: property,
     rule,
     clauses,
-    where: { name: 'setting', value: setting },
+    where: { name: 'setting', value: settingText(run) },
     seen: parting === null ? [] : [`${first}, after ${counted(parting.common, 'step')}: ${instead.join(', ')}`],
     schedule,
     fix: null,

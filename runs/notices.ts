@@ -3,4 +3,19 @@ import { channel } from 'node:diagnostics_channel';
 
 export const NOTICES = channel('composite-finality:notice');
 
-export const notice = (text: string): void => NOTICES.publish(text);
+let isMuted = false;
+
+export function notice(text: string): void {
+  if (!isMuted) NOTICES.publish(text);
+}
+
+/** For synchronous work whose remarks would only repeat earlier ones, such as reading a file again. */
+export function withoutNotices<Result>(work: () => Result): Result {
+  const wasMuted = isMuted;
+  isMuted = true;
+  try {
+    return work();
+  } finally {
+    isMuted = wasMuted;
+  }
+}

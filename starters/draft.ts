@@ -2,17 +2,17 @@
  * A draft of your own: the one that it starts from, and what you change. Nothing else needs to be said.
  *
  *   finality draft show ./my-draft.ts              what it changes, and its machines as statecharts
- *   finality compare published ./my-draft.ts       which properties your change breaks, and which it repairs
+ *   finality compare reference ./my-draft.ts       which properties your change breaks, and which it repairs
  */
 import { defineDraft } from 'composite-finality';
 
 export default defineDraft({
   /** `reference` takes the safest reading of every ambiguity, `published` the printed one. */
-  extends: 'published',
+  extends: 'reference',
 
   /** Readings of ambiguities; `finality list switches` shows all of them. */
   switches: {
-    // late_prepare: 'reserve_then_read',
+    // late_prepare: 'accept',
   },
 
   /** What the draft is judged by; if absent, the claims of its profile. `finality list claims` shows all of them. */

@@ -71,7 +71,7 @@ export function ewdFigures(runs: number, median: (all: readonly number[]) => num
 }
 
 /**
- * The reference with two children under the usual faults. Our side is the whole command, with all monitors, closure and its reductions.
+ * The reference with two children under the usual faults. Our side is the whole command, with its seeded runs, its proofs and its reductions.
  * Spin's side is its compiled verifier on our export, which has the monitor of Theorem 1 alone.
  */
 export function referenceFigures(runs: number, median: (all: readonly number[]) => number): object {

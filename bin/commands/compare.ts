@@ -2,26 +2,43 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { Command } from 'commander';
-import type { Draft } from '../../model/composite/draft.ts';
+import { type Draft, parseDraft } from '../../model/composite/draft.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
+import type { ComparisonResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { COMPOSITE_THEOREMS, type Theorem } from '../../properties/theorems.ts';
 import { withOptions } from '../../reports/index.ts';
 import { classified, type PlanOf } from '../../reports/policy/plan-members.ts';
-import { claimLine, claimRunLines, DISHONEST_COORDINATOR, departuresText } from '../../reports/text/claims.ts';
+import {
+  claimLine,
+  claimNoteLines,
+  claimRunLines,
+  DISHONEST_COORDINATOR,
+  departuresText,
+} from '../../reports/text/claims.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { formOf } from '../../runs/fingerprints/test-form.ts';
 import { acceptedFrom } from '../../runs/inputs/accepted.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
-import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
+import { compositeChange } from '../../runs/inputs/drafts/draft-change.ts';
+import { draftFromFile, isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
+import { FILE_DETAILS, switchesNamedIn } from '../../runs/inputs/drafts/file-details.ts';
 import { boundsFrom } from '../../runs/inputs/exploration.ts';
 import { nameWith, type SettingOptions } from '../../runs/inputs/settings.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
+import { withoutNotices } from '../../runs/notices.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
+import type { Rereading } from '../../sims/authors/claims/repairs.ts';
 import type { ComparisonOptions } from '../../sims/authors/compared-scenes.ts';
-import { compareInStages, compositeStages, familyStages, type Stages } from '../../sims/authors/comparison.ts';
+import {
+  compareInStages,
+  compositeStages,
+  type DraftChange,
+  familyStages,
+  type Stages,
+} from '../../sims/authors/comparison.ts';
 import { judgedIn } from '../../sims/authors/scenes.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
@@ -32,6 +49,7 @@ import { tuneForShortSearches } from '../options/short-searches.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint, print } from '../output/terminal.ts';
+import { betterComparison } from './better-comparison.ts';
 import { comparedSystems, compareSystems } from './compare-systems.ts';
 import { comparedFamilies } from './compared-families.ts';
 
@@ -74,8 +92,10 @@ export function compareCommand(): Command {
       `
 The report begins with one line for each claim of the source: proved, passed within stated bounds, broken, or undecided.
 Each is printed when it is known, and Ctrl-C keeps it. One run follows for a broken claim, beside what A does with it.
+A change of reference that keeps Theorem 1 and NoSplit gets a line on the repairs of the Internet-Draft that those need.
 Then both drafts are model-checked in all other rules, and each rule that B departs from gets a line.
-\`finality draft init my-draft.ts --extends reference\` writes a draft to edit; docs/guides/spec-author.md has an example.
+\`finality draft init my-draft.ts\` writes a draft to edit; docs/guides/spec-author.md has an example.
+\`finality report latest --format markdown\` then prints the change, the claims and the run for a pull request.
 Two systems of your own are verified whole, each under its own faults. A property that B lacks is not judged.
 
 Exit codes: 0 B has no new violation and no shorter one; 1 it has; 2 nothing was found, but not every schedule was
@@ -100,6 +120,8 @@ interface Comparison {
   readonly plan: PlanOf<'comparison'>;
   /** The task or the workflow on which the drafts are compared. */
   readonly test?: TestForm;
+  readonly change: DraftChange;
+  readonly better: ComparisonResult['betterComparison'];
   readonly theorems: readonly Theorem[];
   /** The ids of all properties that are compared. */
   readonly properties: readonly string[];
@@ -114,6 +136,15 @@ function allowedFor(drafts: readonly [Draft, Draft], allow: string): CompositeBo
   return boundsFrom({ allow, composites: 1, logAccess: 'atomic' }, rogue ?? drafts[0]);
 }
 
+/** `name`: as the author has given it. A file is run again, since its edits apply to the charts that the switches give. */
+const rereadingOf = (name: string, draft: Draft): Rereading => ({
+  namedSwitches: [...switchesNamedIn(name), ...(FILE_DETAILS.get(draft)?.namedSwitches ?? [])],
+  withSuffix: (suffix) =>
+    draft.written === undefined
+      ? parseDraft(`${draft.name}${suffix}`)
+      : withoutNotices(() => draftFromFile(`${name}${suffix}`)),
+});
+
 function comparisonOf(a: string, b: string, children: number, options: CompareOptions): Comparison {
   const families = comparedFamilies(a, b, options.on, options.allow);
   if (families === undefined) {
@@ -125,6 +156,8 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
     const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
     const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
     return {
+      change: compositeChange(drafts),
+      better: betterComparison(drafts),
       isSmall: children <= 2 && allowed === undefined,
       theorems: Object.values(COMPOSITE_THEOREMS),
       properties: [
@@ -133,13 +166,15 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
       ],
       drafts: drafts.map((draft) => ({ draft: draft.name, written: writtenIn(new CompositeSystem(draft)) })),
       plan: classified('comparison', { children, ...(allowed && { bounds: allowed }) }),
-      stages: (runner, how) => compositeStages(runner, drafts, { ...how, allowed }),
+      stages: (runner, how) => compositeStages(runner, drafts, { ...how, allowed }, rereadingOf(b, drafts[1])),
     };
   }
   refuseIdle(options, 'drafts of the delegation gate or of sagas', (option) => option === 'children');
-  const { drafts, settings, theorems } = families;
+  const { drafts, settings, theorems, change } = families;
   const { task, plan: workflow } = Object(settings[0]);
   return {
+    change,
+    better: betterComparison(drafts),
     isSmall: false,
     theorems,
     properties: settings.flatMap(judgedIn).map(({ id }) => id),
@@ -164,7 +199,12 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
     return compareSystems(systems, given.maxStates === undefined ? undefined : mostStates, options);
   }
   refuseIdle(given, 'drafts', (option) => option === 'set');
-  const { drafts, plan, test, stages, theorems, properties, isSmall } = comparisonOf(a, b, children, options);
+  const { drafts, plan, test, change, better, stages, theorems, properties, isSmall } = comparisonOf(
+    a,
+    b,
+    children,
+    options,
+  );
   if (isSmall) tuneForShortSearches();
   const workers = isSmall && options.workers === undefined ? 1 : mostWorkers;
   const acceptance =
@@ -192,14 +232,23 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
       progress: (done, of) => show(`Checking the other rules in both drafts: ${done} of ${of} searches`),
       onAnswer: (answer) => say(claimLine(answer, theorems, paint())),
       onClaims: (answered) =>
-        options.json !== true && print([...claimRunLines(answered, theorems, paint()), '', ''].join('\n')),
+        options.json !== true &&
+        print(
+          [
+            ...claimNoteLines(answered, paint(), options.verbose === true),
+            ...claimRunLines(answered, theorems, paint()),
+            '',
+            '',
+          ].join('\n'),
+        ),
     };
-    return { compared: await compareInStages(stages(runner, how), how), interrupted: stop() };
+    return { compared: await compareInStages(stages(runner, how), change, how), interrupted: stop() };
   });
   if (!interrupted) note(`compared in ${((performance.now() - started) / 1000).toFixed(1)} s`);
   const { on, allow, accept } = given;
   const result = {
     ...compared,
+    ...(better && { betterComparison: better }),
     ...acceptance,
     ...withOptions({ children: given.children, on, allow, accept, 'max-states': given.maxStates }),
   };

@@ -7,6 +7,7 @@ import { SAGA_FAMILY } from '../../model/saga/draft.ts';
 import { SAGA_THEOREMS, TASK_THEOREMS } from '../../properties/theorems.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
+import { familyChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { familyDraftFrom, familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { EVERY_KIND_OF_TASK } from '../../runs/inputs/examples.ts';
@@ -14,7 +15,7 @@ import { isSaga, isTask } from '../../runs/inputs/input-kind.ts';
 import { sagaBoundsOf, sagaFrom } from '../../runs/inputs/saga.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import type { NamedSetting } from '../../sims/authors/compared-scenes.ts';
-import type { FamilyComparison } from '../../sims/authors/comparison.ts';
+import type { DraftChange, FamilyComparison } from '../../sims/authors/comparison.ts';
 import {
   closureAfterFaults,
   EVERY_KIND_OF_STEP,
@@ -42,17 +43,20 @@ export function comparedFamilies(
   b: string,
   on: string | undefined,
   allow?: string,
-): FamilyComparison | undefined {
+): (FamilyComparison & { readonly change: DraftChange }) | undefined {
   const family = familyAsked(a, b, on);
   if (family === undefined) return undefined;
-  const draftsFor = (acts: readonly unknown[]) =>
-    [familyDraftFrom(family, a, acts), familyDraftFrom(family, b, acts)] as const;
+  const readFor = (acts: readonly unknown[]) => {
+    const drafts = [familyDraftFrom(family, a, acts), familyDraftFrom(family, b, acts)] as const;
+    return { drafts, change: familyChange(family, drafts, acts) };
+  };
   if (family.kind === 'delegated task') {
     refuseIdle({ allow }, 'drafts of the delegation gate', () => allow !== undefined);
     const tasks = (on === undefined ? EVERY_KIND_OF_TASK : [on]).map((file) => delegationFrom(file));
     const drafts = [familyDraftFrom(GATE_FAMILY, a, tasks), familyDraftFrom(GATE_FAMILY, b, tasks)] as const;
     return {
       drafts,
+      change: familyChange(family, drafts, tasks),
       theorems: Object.values(TASK_THEOREMS),
       bounds: () =>
         `for ${on === undefined ? 'one task of each kind' : 'this task'}, with any number of crashes and retries`,
@@ -62,11 +66,11 @@ export function comparedFamilies(
   }
   if (on === undefined) {
     const words = { sagas: 'sagas of one or two steps', usualFaults: 'no fault more than once' };
-    return { drafts: draftsFor([EVERY_KIND_OF_STEP]), ...sagaSearches(usualSagaSettings(), allow, words) };
+    return { ...readFor([EVERY_KIND_OF_STEP]), ...sagaSearches(usualSagaSettings(), allow, words) };
   }
   const plan = sagaFrom(on, { name: b }, {});
   const words = { sagas: 'this workflow', usualFaults: 'one fault at a time' };
-  return { drafts: draftsFor([plan]), ...sagaSearches(settingsOfWorkflow(plan), allow, words) };
+  return { ...readFor([plan]), ...sagaSearches(settingsOfWorkflow(plan), allow, words) };
 }
 
 function sagaSearches(

@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { Command, Option } from 'commander';
+import { startOf } from '../../model/composite/changed-transitions.ts';
 import { type Draft, parseDraft, REFERENCE } from '../../model/composite/draft.ts';
 import { MACHINES } from '../../model/composite/machines.ts';
 import { mutationsOf } from '../../model/composite/mutations.ts';
@@ -11,16 +12,19 @@ import { RULE_NAMES, switchFor } from '../../model/composite/rules.ts';
 import { REFERENCE_SWITCHES, SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
 import { familyOf } from '../../model/family/families.ts';
 import { type ClosedMachine, isClosed, type RoleSource } from '../../model/machine/closed-machine.ts';
+import { type OutlineChange, withoutRows } from '../../model/machine/outline-changes.ts';
 import { statechart, statechartDot, withoutIdleTimers } from '../../model/machine/statechart.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import { prunedChart } from '../../model/plain/pruned.ts';
 import { ambiguity } from '../../model/registry/index.ts';
 import { machineDefinition, machineDot, machineMermaid } from '../../model/system/drawing.ts';
+import { changedTransitionsMarkdown } from '../../reports/formats/changed-transitions.ts';
 import { tableText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit.ts';
 import { isDocumentName, writeWhole } from '../../runs/files.ts';
 import { badInput, InputError, orThrow, usageError } from '../../runs/input-error.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
+import { compositeChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
@@ -48,7 +52,7 @@ export function draftCommand(): Command {
 Exit codes: 0 written or printed; 64 usage; 65 a file that cannot be used.
 
 Examples:
-  finality draft init my-draft.ts --extends reference
+  finality draft init my-draft.ts
   finality draft show ./my-draft.ts`,
     );
 }
@@ -60,7 +64,11 @@ function initCommand(): Command {
   return new Command('init')
     .description('write a draft to start from: TypeScript, or JSON for switches only')
     .argument('<file>', 'my-draft.ts or my-draft.json; nothing that exists is overwritten')
-    .option('--extends <name>', 'the draft that it starts from; also gate-reference or saga-reference', 'published')
+    .option(
+      '--extends <name>',
+      'the draft that it starts from; also published, gate-reference or saga-reference',
+      'reference',
+    )
     .addHelpText(
       'after',
       `
@@ -68,7 +76,7 @@ Exit codes: 0 written; 64 usage; 65 the file exists, or cannot be written.
 
 Examples:
   finality draft init my-draft.ts
-  finality draft init my-draft.json --extends reference`,
+  finality draft init my-draft.json --extends published`,
     )
     .action((file: string, options: { readonly extends: string }) => {
       const family = familyOf(options.extends);
@@ -119,7 +127,8 @@ function showCommand(): Command {
     .addHelpText(
       'after',
       `
-The output is Markdown. A statechart shows what a machine does under the rules of this draft, and nothing else.
+The output is Markdown. It begins with the transitions that the draft adds, removes or redirects.
+A statechart shows what a machine does under the rules of this draft, and nothing else.
 Of a system of your own it shows the roles, network, faults and properties, and each machine as it is written.
 
 Exit codes: 0 printed; 64 usage; 65 a draft file that cannot be used.
@@ -169,6 +178,8 @@ interface Shown {
   /** By the names of the machines. */
   readonly sources: ReadonlyMap<string, Source>;
   readonly additions?: Additions;
+  /** Against the draft that the file extends, or else against the reference. */
+  transitions(): readonly OutlineChange[];
 }
 
 const shownComposite = (draft: Draft): Shown => ({
@@ -178,6 +189,7 @@ const shownComposite = (draft: Draft): Shown => ({
   changes: changesOf(draft),
   sources: sourcesOf(draft),
   additions: additionsOf(draft),
+  transitions: () => compositeChange([(draft.written && startOf(draft)) ?? REFERENCE, draft]).transitions,
 });
 
 /** Drawn by Graphviz, which is loaded only here. */
@@ -224,7 +236,7 @@ function changesOf(draft: Draft) {
   return { switches, rules, machines, omission: draft.omission?.name ?? null };
 }
 
-function dataOf({ name, base, written, changes, sources, additions }: Shown) {
+function dataOf({ name, base, written, changes, sources, additions, transitions }: Shown) {
   const ofEach = (make: (source: Source) => unknown) =>
     Object.fromEntries([...sources].map(([kind, source]) => [kind, make(source)]));
   return {
@@ -233,6 +245,7 @@ function dataOf({ name, base, written, changes, sources, additions }: Shown) {
     claims: written?.claims ?? null,
     ...changes,
     ...additions,
+    transitions: transitions().map(withoutRows),
     charts: ofEach(chartOf),
     definitions: ofEach(definitionOf),
   };
@@ -263,6 +276,7 @@ function textOf(draft: Shown): string {
   const from = draft.written === undefined ? '' : `, from ${draft.written.from}`;
   return [
     `# ${draft.name}${from}`,
+    ...changedTransitionsMarkdown(draft.transitions()),
     ...(isReference ? ['', 'The reference itself.'] : []),
     ...(omission === null ? [] : ['', `Left out: \`${omission}\`.`]),
     ...(switches.length === 0

@@ -11,6 +11,7 @@ import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import { DELEGATION_MUTATIONS } from '../../model/delegation/mutations.ts';
 import { aliasOf } from '../../model/mutation-aliases.ts';
 import { CLAUSES, EXPECTED_VERDICTS } from '../../model/registry/index.ts';
+import type { Rule } from '../../model/rule.ts';
 import { SAGA_FAMILY } from '../../model/saga/draft.ts';
 import { SAGA_MUTATIONS } from '../../model/saga/mutations.ts';
 import { claimOf } from '../../properties/claims.ts';
@@ -76,13 +77,14 @@ const LISTINGS: Readonly<Record<string, Listing>> = {
   },
   rules: {
     about: 'the decisions that a draft file can change',
-    headings: ['rule', 'values (reference first)', 'changed by', 'of', 'what it decides'],
+    headings: ['rule', 'values (reference first)', 'changed by', 'of', 'write it under', 'what it decides'],
     rows: () =>
-      rules().map(({ name, values, changedBy, of, about }) => [
+      rules().map(({ name, values, field, changedBy, of, about }) => [
         name,
         values.join(', '),
         changedBy.map(({ id }) => id).join(' '),
         of,
+        field,
         about,
       ]),
     /** Families share names, so those of the delegation gate and of sagas have the prefix of their drafts. */
@@ -159,12 +161,19 @@ const LISTINGS: Readonly<Record<string, Listing>> = {
   },
 };
 
+/** Where a draft file sets a rule. The readings of an ambiguity belong to its switch, which has another name. */
+function fieldFor(rule: Rule): string {
+  if (!('switch' in rule)) return 'rules';
+  return `switches, as ${rule.switch.name}${rule.wrong === undefined ? '' : `; rules for ${rule.wrong.join(', ')}`}`;
+}
+
 function rules() {
   const ofComposites = RULE_NAMES.map((name) => ({
     name,
     prefix: '',
     of: 'composites',
     values: valuesOfRule(name),
+    field: fieldFor(RULES[name]),
     reference: REFERENCE.rules[name],
     changedBy: mutationsOf(name),
     about: RULES[name].about,
@@ -175,6 +184,7 @@ function rules() {
       prefix,
       of,
       values: [...values, ...wrong],
+      field: fieldFor(table[name] as Rule),
       reference: values[0],
       changedBy: all.filter(({ change }) => name in change),
       about,

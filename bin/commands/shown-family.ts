@@ -1,8 +1,11 @@
 /** What `finality draft show` says of a draft of the delegation gate, or of sagas. */
+
 import { ANY_TASK } from '../../model/delegation/machines.ts';
 import { type Family, ownMachinesOf } from '../../model/family/family.ts';
+import { trusted } from '../../model/input.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import { ambiguity } from '../../model/registry/index.ts';
+import { familyChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { sagaExample } from '../../runs/inputs/saga.ts';
 
@@ -28,7 +31,9 @@ export function shownFamily(family: Family, name: string) {
   });
   const own = ownMachinesOf(draft, family.needs(act)).machines;
   const sourceOf = (machine: string): RoleSource => own[machine] ?? family.given(draft, act, machine);
+  const start = draft.written === undefined ? reference : trusted(family.parse(draft.written.from));
   return {
+    transitions: () => familyChange(family, [start, draft], [act]).transitions,
     name: draft.name,
     base: draft.base,
     written: draft.written,

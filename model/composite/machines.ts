@@ -5,6 +5,7 @@ import type { ClosedMachine, RoleSource } from '../machine/closed-machine.ts';
 import { MachineRefused } from '../machine/machine-refused.ts';
 import { type LeftOut, readLeftOut, without } from '../machine/omissions.ts';
 import type { RoleMachine } from '../machine/setup.ts';
+import type { EditedMachine } from '../machine/unaffected.ts';
 import { operatorMachine } from './operator.ts';
 import { READ_BY, type RuleName, type Rules } from './rules.ts';
 import { childMachine } from './variants/child.ts';
@@ -71,13 +72,23 @@ interface WithMachines {
   readonly written?: { readonly machines?: OwnMachines; readonly starts?: ChildStarts; readonly isOpen?: true };
 }
 
-export function machineOf({ rules, omission, written }: WithMachines, kind: MachineKind): RoleSource {
-  if (written?.isOpen === true)
+export function machineOf(draft: WithMachines, kind: MachineKind): RoleSource {
+  if (draft.written?.isOpen === true)
     throw new MachineRefused(
       'this draft runs on the generic engine, which sim, verify, compare, replay and draft show have',
     );
-  const own = written?.machines?.[kind];
-  if (own !== undefined) return own;
+  return draft.written?.machines?.[kind] ?? builtInMachine(draft, kind);
+}
+
+/** The tables that the draft's file has made. A draft for the generic engine has none. */
+export const editedTables = (draft: WithMachines): readonly EditedMachine[] =>
+  MACHINES.flatMap((name) => {
+    const edited = draft.written?.machines?.[name];
+    return edited === undefined ? [] : [{ name, edited, given: builtInMachine(draft, name) }];
+  });
+
+/** Without the edits of the draft's file. */
+export function builtInMachine({ rules, omission }: WithMachines, kind: MachineKind): RoleMachine {
   const built = BUILT[kind](rules);
   return omission?.chart === kind ? { ...built, machine: without(built.machine, omission.omission) } : built;
 }

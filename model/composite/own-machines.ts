@@ -2,11 +2,13 @@
  * The machines of a draft file, closed to tables. What one of them sends, tells or starts becomes an event of the machine
  * that receives it, so a draft needs no list of its new messages and timers.
  */
+
 import { attested, causeOf } from '../machine/attested.ts';
 import { NameRefused } from '../machine/chart-names.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
 import { handledBy, handles } from '../machine/dead-handlers.ts';
 import { handlerRemarks } from '../machine/handler-remarks.ts';
+import { type Outlines, outlineOf } from '../machine/outline.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 import { MachineRefused, MachineTable } from '../machine/table.ts';
 import type { Unreachable } from '../machine/unreachable.ts';
@@ -43,6 +45,7 @@ export type OwnCharts = { readonly [Name in ChartName]?: RoleMachine };
 
 export interface ClosedCharts {
   readonly machines: OwnMachines;
+  readonly outlines?: Outlines;
   readonly starts?: ChildStarts;
   /** The timers that only this draft has. */
   readonly timers: readonly string[];
@@ -114,7 +117,11 @@ class Closing {
     const played = new Map(
       [...tables].map(([name, table]) => [name, asPlayed(kindOfChart(name), this.attested(name, table))]),
     );
-    return { ...joined(played), timers: [...this.timers], notes: [...this.notes], unchecked: this.unchecked };
+    const givenChart = (name: ChartName) => BUILT[kindOfChart(name)](this.surroundings.rules).machine;
+    const outlines = Object.fromEntries(
+      [...this.charts].map(([name, role]) => [name, outlineOf(role, givenChart(name))]),
+    );
+    return { ...joined(played), outlines, timers: [...this.timers], notes: [...this.notes], unchecked: this.unchecked };
   }
 
   private attested(name: ChartName, written: ClosedMachine): ClosedMachine {

@@ -3,6 +3,7 @@
 import { changedChart } from '../composite/own-charts.ts';
 import { within } from '../composite/own-machines.ts';
 import type { InputProblem } from '../input.ts';
+import type { OutlinedTransition, Outlines } from '../machine/outline.ts';
 import { surplusNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { type FamilyData, familyDraftOf, readFamilyDefinition } from './definition.ts';
@@ -18,6 +19,8 @@ export interface Acts {
 export interface ClosedForActs {
   readonly data: FamilyData;
   readonly closed: readonly OwnMachines[];
+  /** Those of all acts, one after the other. */
+  readonly outlines: Outlines;
   /** What is named, but has no effect for any of the acts. */
   readonly notes: readonly string[];
 }
@@ -41,6 +44,10 @@ export function closedForActs(
   const data = { ...read.value, machines: Object.keys(changes) };
   const draft = familyDraftOf(family, data, [], path, more);
   if (!draft.ok) return draft;
+  const outlines: Record<string, readonly OutlinedTransition[]> = {};
+  const noteOutline = (name: string, outline: readonly OutlinedTransition[]): void => {
+    outlines[name] = [...(outlines[name] ?? []), ...outline];
+  };
   const all = (acts?.kind === family.kind ? acts.all : []).map((act) => {
     const [notes, unchecked] = [new Set<string>(), new Set<string>()];
     const written: unknown[] = [];
@@ -54,7 +61,14 @@ export function closedForActs(
       return made.role.machine;
     };
     const [note, noteUnchecked] = [(text: string) => notes.add(text), (text: string) => unchecked.add(text)];
-    const own = ownMachinesFor(family, draft.value, act, { chartOf, say, note, noteUnchecked, unreachable });
+    const own = ownMachinesFor(family, draft.value, act, {
+      chartOf,
+      say,
+      note,
+      noteUnchecked,
+      noteOutline,
+      unreachable,
+    });
     for (const text of surplusNotes(written)) note(text);
     return { notes, unchecked, own };
   });
@@ -64,6 +78,7 @@ export function closedForActs(
   return {
     data: { ...data, ...(unchecked.length > 0 && { unchecked }) },
     closed: all.map(({ own }) => own),
+    outlines,
     notes: ofEveryAct('notes'),
   };
 }

@@ -13,6 +13,7 @@ import { NameRefused } from '../machine/chart-names.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
 import { handledBy, handles } from '../machine/dead-handlers.ts';
 import { handlerRemarks } from '../machine/handler-remarks.ts';
+import { type OutlinedTransition, outlineOf } from '../machine/outline.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 import { MachineTable } from '../machine/table.ts';
 import { refuseUnknownMark, type Unreachable } from '../machine/unreachable.ts';
@@ -41,6 +42,8 @@ export interface Redrawing {
   readonly note: (text: string) => void;
   /** Told of a mistake that keeps a handler from being checked. */
   readonly noteUnchecked: (text: string) => void;
+  /** Is given the outline of each machine that the file edits. */
+  readonly noteOutline: (name: string, outline: readonly OutlinedTransition[]) => void;
   readonly unreachable: Unreachable | undefined;
 }
 
@@ -74,6 +77,7 @@ export function ownMachinesFor(family: Family, draft: FamilyDraft, act: unknown,
     }
   }
   for (const each of own) within(each.name, () => wiring.checkLooseEnds(each));
+  for (const each of own) redrawing.noteOutline(each.name, outlineOf(each, each.given.machine));
   const { timers, messages } = wiring;
   for (const { name, given, alphabet } of own) {
     const party = family.parties[name] as Party;

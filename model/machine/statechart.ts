@@ -89,7 +89,7 @@ export function statechartDot(machine: ClosedMachine): string {
 export const placeOfKey = (key: string): string => placeOf((JSON.parse(key) as readonly unknown[])[0]);
 
 /** `{ PREPARED: { HOLD: 'waiting' } }` as `PREPARED.HOLD.waiting`. */
-function placeOf(value: unknown): string {
+export function placeOf(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
   return Object.entries(value)
     .map(([name, inner]) => (isEmpty(inner) ? name : `${name}.${placeOf(inner)}`))

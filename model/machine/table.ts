@@ -89,6 +89,14 @@ export class MachineTable {
     return index !== undefined && at >= 0 && this.came[at * this.events.length + index] === 1;
   }
 
+  /** Each state with each event that came up in it, by their keys. */
+  heardRows(): readonly { readonly state: string; readonly event: string }[] {
+    const events = this.events.map(eventKey);
+    return this.keys.flatMap((state, number) =>
+      events.filter((_, index) => this.came[number * events.length + index] === 1).map((event) => ({ state, event })),
+    );
+  }
+
   /** A row as text: its state and event. Rows of other tables with the same state and event have the same name. */
   rowName(row: number): string {
     const event = this.events[row % this.events.length];

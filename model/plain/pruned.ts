@@ -10,7 +10,7 @@ import type { RoleMachine } from '../machine/setup.ts';
 type Transition = NonNullable<AnyStateNode['always']>[number];
 
 /** The transitions that are chosen, and the states that are entered. */
-function usedIn(role: RoleMachine): ReadonlySet<object> {
+export function usedIn(role: RoleMachine): ReadonlySet<object> {
   const chart = statesOf(role);
   const used = new Set<object>();
   const states = new Set([chart.initial]);

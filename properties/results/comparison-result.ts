@@ -43,7 +43,8 @@ export const tellingScheduleSchema = z.object({
   clauses: z.array(z.string()),
   falls: z.literal([0, 1]).describe('The draft in which the property fails.'),
   setting: z.string(),
-  schedule: z.array(scheduleStepSchema),
+  composite: z.string().optional().describe('If the run has several composites: the one whose steps are shown.'),
+  schedule: z.array(scheduleStepSchema).describe('The steps as a report prints them. The last one is the violation.'),
   parting: z
     .object({ common: z.int(), instead: z.array(z.string()) })
     .nullable()
@@ -55,6 +56,7 @@ export type TellingSchedule = Plain<typeof tellingScheduleSchema>;
 /** Whether the second draft keeps a claim of the source. */
 const claimAnswerSchema = z.object({
   claim: z.string(),
+  statement: z.string().optional(),
   property: z.string(),
   coordinator: z.literal('dishonest').optional(),
   verdict: z.enum(['proved', 'passed', 'broken', 'undecided']),
@@ -64,10 +66,64 @@ const claimAnswerSchema = z.object({
   required: z.boolean().describe('Whether this answer can set the exit code.'),
   excuse: z.string().optional().describe('Why the draft need not keep the claim.'),
   inBaseline: z.boolean().optional().describe('The first draft was seen to break it too.'),
-  steps: z.int().optional(),
+  steps: z.int().optional().describe('The length of the run in registry steps, which leave out timers and some reads.'),
   run: tellingScheduleSchema.optional(),
 });
 export type ClaimAnswer = Plain<typeof claimAnswerSchema>;
+
+const transitionChangeSchema = z
+  .object({
+    machine: z.string(),
+    change: z.enum(['added', 'removed', 'redirected', 'changed', 'reordered']),
+    from: z.string(),
+    trigger: z.string().describe('An event, `always`, or a part of the state, such as `entry`.'),
+    guard: z.string().describe('This field and the following ones are empty where they do not apply.'),
+    to: z.string(),
+    actions: z.string(),
+    formerTo: z.string(),
+    formerActions: z.string(),
+  })
+  .meta({ id: 'TransitionChange' });
+export type TransitionChange = Plain<typeof transitionChangeSchema>;
+
+const changedRuleSchema = z.object({
+  name: z.string().describe('Of a rule or a switch.'),
+  about: z.string(),
+  formerValue: z.string(),
+  value: z.string(),
+  clauses: z.array(z.string()),
+});
+export type ChangedRule = Plain<typeof changedRuleSchema>;
+
+const affectedClauseSchema = z.object({
+  clause: z.string(),
+  statement: z.string(),
+  because: z.array(z.string()).describe('The changed rules and violated properties that stand for this clause.'),
+  related: z.array(z.string()).describe('Their other clauses.'),
+});
+export type AffectedClause = Plain<typeof affectedClauseSchema>;
+
+const repairsAnswerSchema = z.object({
+  takenBack: z.array(z.string()).describe('The switches that were given their values of `published`.'),
+  remaining: z.array(z.string()).describe('The repairs that were kept.'),
+  setByAuthor: z.array(z.string()).describe('The repairs whose switches the draft sets itself.'),
+  verdict: claimAnswerSchema.shape.verdict,
+  detail: z.string(),
+  needs: z
+    .object({
+      repair: z.string(),
+      ambiguity: z.string(),
+      clauses: z.array(z.string()),
+      passage: z.string().describe('What the Internet-Draft says, in our words.'),
+      remedy: z.string(),
+      breaksIn: z
+        .string()
+        .describe('The draft of the run. With this one repair more, the same search finds no violation.'),
+    })
+    .optional(),
+  run: tellingScheduleSchema.optional(),
+});
+export type RepairsAnswer = Plain<typeof repairsAnswerSchema>;
 
 const lostProofSchema = z.object({ property: z.string(), why: z.string() });
 export type LostProof = Plain<typeof lostProofSchema>;
@@ -102,5 +158,24 @@ export const comparisonResultSchema = z.object({
     .array(z.string())
     .optional()
     .describe('The departures that `--accept` names. They do not set the exit code.'),
+  transitions: z
+    .array(transitionChangeSchema)
+    .optional()
+    .describe('In which the charts differ. Absent for systems of your own.'),
+  changedRules: z.array(changedRuleSchema).optional(),
+  neverTaken: z
+    .array(transitionChangeSchema)
+    .optional()
+    .describe('Written in the draft file, and taken by no search or proof of the claims.'),
+  repairs: repairsAnswerSchema
+    .optional()
+    .describe(
+      'Whether Theorem 1 and NoSplit also hold with most repairs of the Internet-Draft taken back. It never sets the exit code.',
+    ),
+  affectedClauses: z.array(affectedClauseSchema).optional(),
+  betterComparison: z
+    .object({ advice: z.string(), command: z.string() })
+    .optional()
+    .describe('If the baseline is a published text: a comparison whose baseline keeps the claims.'),
 });
 export type ComparisonResult = Plain<typeof comparisonResultSchema>;

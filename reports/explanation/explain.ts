@@ -1,12 +1,13 @@
 /** The evidence of one failure as an explanation: harm, steps, cause, fix, and the command that replays it. */
 import type { RuleReason } from '../../properties/results/reasons/index.ts';
 import { stepText } from '../../properties/results/step-grammar.ts';
+import { type Step, stepNumbers } from '../../properties/results/timeline-steps.ts';
 import type { Evidence } from '../check.ts';
 import { withProvider } from '../html/page/provider.ts';
 import { wrapped } from '../text/layout.ts';
 import { ADVICE, HARMS, type Row } from './rules/index.ts';
 import { POWER_ADVICE } from './rules/power.ts';
-import { keySteps, type Step, stepNumbers, stepsOf } from './steps.ts';
+import { keySteps, stepsOf } from './steps.ts';
 
 export interface Explanation {
   readonly harm: string;

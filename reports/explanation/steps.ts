@@ -1,36 +1,7 @@
-/** The steps of a failure, numbered once for all formats, and the few of them that did the harm. */
+/** The steps of a failure, and the few of them that did the harm. */
 
-import { stepText } from '../../properties/results/step-grammar.ts';
-import type { Timeline, TimelineEvent } from '../../properties/results/timeline.ts';
+import { type Step, timelineSteps } from '../../properties/results/timeline-steps.ts';
 import type { Evidence } from '../check.ts';
-import { mainEvents } from '../html/figure/shown.ts';
-
-export interface Step {
-  /** Counted from 1 over all steps, so a selection has gaps. */
-  readonly number: number;
-  readonly text: string;
-  readonly from: string;
-  readonly to: string | null;
-  readonly kind: TimelineEvent['kind'];
-  /** It shows the violation, alone or together with the other marked steps. */
-  readonly isMarked: boolean;
-  /** It changes the world each time that it happens, so no repeat of it is left out. */
-  readonly isReal: boolean;
-  /** `seq` of its events. */
-  readonly events: readonly number[];
-}
-
-/** The number of the step that each main event belongs to, by the index of the event. */
-export function stepNumbers(timeline: Timeline): ReadonlyMap<number, number> {
-  let number = 0;
-  return new Map(
-    mainEvents(timeline).flatMap((index) => {
-      const event = timeline.events[index];
-      if (event === undefined) return [];
-      return [[index, event.isResult === true && number > 0 ? number : ++number]];
-    }),
-  );
-}
 
 export function stepsOf({ timeline, schedule }: Evidence): readonly Step[] {
   if (timeline === undefined || timeline.events.length === 0)
@@ -46,29 +17,7 @@ export function stepsOf({ timeline, schedule }: Evidence): readonly Step[] {
         events: [],
       };
     });
-  const nameOf = (party: number | undefined): string | null => timeline.parties[party ?? -1]?.name ?? null;
-  const steps: Step[] = [];
-  for (const [index, number] of stepNumbers(timeline)) {
-    const { seq, party, text, form, kind, isOfAll, isClaim, with: other } = timeline.events[index] as TimelineEvent;
-    const from = nameOf(party) ?? '';
-    const isMarked = timeline.witnesses.includes(index);
-    const isReal = (kind === 'effect' && isClaim !== true) || kind === 'crash';
-    const call = steps[number - 1];
-    const whole = isOfAll === true || text.startsWith(`${from} `) ? text : stepText(from, text, form);
-    steps[number - 1] =
-      call === undefined
-        ? { number, text: whole, from, to: nameOf(other), kind, isMarked, isReal, events: [seq] }
-        : {
-            ...call,
-            text: text === '' ? call.text : `${call.text}: ${text}`,
-            to: from,
-            kind,
-            isMarked,
-            isReal,
-            events: [...call.events, seq],
-          };
-  }
-  return steps;
+  return timelineSteps(timeline);
 }
 
 const WEIGHTS: Readonly<Partial<Record<Step['kind'], number>>> = {

@@ -2,13 +2,17 @@
  * A job summary in GitHub's Markdown: the conclusion, the failed checks, and the shortest counterexamples as diagrams.
  * Everything is limited, because GitHub drops a summary of more than 1 MiB completely.
  */
-import { grouped, oneLine, truncated } from '../characters.ts';
+
+import { grouped } from '../characters.ts';
 import type { Check } from '../check.ts';
 import { repeatedFailures } from '../explanation/causes.ts';
 import { type Cause, causesOf } from '../explanation/index.ts';
+import { isComparisonRow } from '../run/comparison-facts.ts';
 import type { RunEnvelope, RunRecord } from '../run/record.ts';
 import { conclusionText } from '../text/conclusion.ts';
+import { comparisonMarkdown } from './comparison-markdown.ts';
 import { judgedChecks, openChecks } from './judged-checks.ts';
+import { literal } from './markdown-text.ts';
 import { sequenceDiagram } from './sequence-diagram.ts';
 import { newCauses } from './told-before.ts';
 
@@ -17,21 +21,21 @@ const FACTS = 50;
 const COUNTEREXAMPLES = 3;
 const SEEN = 3;
 const NOTES = 8;
-/** Of one text after escaping. Only a hostile record has a longer one. */
-const MAX_BYTES = 1_200;
-/** The most that escaping and UTF-8 make of one character. */
-const BYTES_PER_CHARACTER = 6;
 
 /** Ends with a line break. `earlier`: the runs before it in the same summary. */
 export function markdown(run: RunRecord, envelope: RunEnvelope | null, earlier: readonly RunRecord[] = []): string {
   const checks = judgedChecks(run);
   const repeated = repeatedFailures(run.header.kind === 'conformance' ? checks : []);
-  const open = openChecks(checks).filter((check) => !repeated.has(check));
+  const comparison = comparisonMarkdown(run.about, checks);
+  const isShownAlready = (check: Check): boolean =>
+    repeated.has(check) || (comparison !== undefined && check.shows.length > 0);
+  const open = openChecks(checks).filter((check) => !isShownAlready(check));
   const lines = [
     `### composite-finality ${run.header.kind}: ${conclusionText(checks)}`,
-    ...newCauses(causesOf(checks), run, earlier)
-      .slice(0, COUNTEREXAMPLES)
-      .flatMap((cause) => ['', ...section(cause)]),
+    ...(comparison ??
+      newCauses(causesOf(checks), run, earlier)
+        .slice(0, COUNTEREXAMPLES)
+        .flatMap((cause) => ['', ...section(cause)])),
     ...(open.length === 0 ? [] : ['', ...openTable(open)]),
     '',
     '<details><summary>What was run</summary>',
@@ -55,7 +59,7 @@ function factTable({ header, about }: RunRecord, envelope: RunEnvelope | null): 
   const facts = [
     { name: 'release', value: header.release },
     ...(header.artifact === null ? [] : [{ name: 'file', value: header.artifact }]),
-    ...about.slice(0, FACTS),
+    ...about.filter((fact) => !isComparisonRow(fact)).slice(0, FACTS),
     ...(envelope === null
       ? []
       : [{ name: 'seconds', value: Math.max(0, Math.round((envelope.endedAt - envelope.startedAt) / 1000)) }]),
@@ -86,17 +90,3 @@ function section({ example: { evidence, explanation }, others }: Cause): readonl
     ...(diagram.length === 0 ? [] : ['', '```mermaid', ...diagram, '```']),
   ];
 }
-
-const MARKUP = /[\\`*_[\]~#<>&$@|]|:(?=\/)|(?<=www)\./gi;
-
-/** Escapes text so that it never becomes markup, a table cell, a link, a mention, an issue or a formula. */
-function literal(text: string): string {
-  const whole = escaped(truncated(oneLine(text), MAX_BYTES).trim());
-  if (new TextEncoder().encode(whole).length <= MAX_BYTES) return whole || '(nothing)';
-  return escaped(truncated(oneLine(text).trim(), MAX_BYTES / BYTES_PER_CHARACTER));
-}
-
-const escaped = (text: string): string =>
-  text.replace(MARKUP, (character) =>
-    '\\`*_[]~#'.includes(character) ? `\\${character}` : `&#${character.codePointAt(0) ?? 0};`,
-  );

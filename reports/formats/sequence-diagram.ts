@@ -22,13 +22,13 @@ export function sequenceDiagram(schedule: readonly ScheduleStep[]): readonly str
   const nameOf = (party: string): string => `p${parties.indexOf(party) + 1}`;
   const line = ({ text, from, to }: ScheduleStep): string =>
     to === null
-      ? `  Note over ${nameOf(from)}: ${label(text, LONGEST_TEXT)}`
-      : `  ${nameOf(from)}->>${nameOf(to)}: ${label(text, LONGEST_TEXT)}`;
+      ? `  Note over ${nameOf(from)}: ${mermaidLabel(text, LONGEST_TEXT)}`
+      : `  ${nameOf(from)}->>${nameOf(to)}: ${mermaidLabel(text, LONGEST_TEXT)}`;
   const everybody = parties.length === 1 ? 'p1' : `p1,p${parties.length}`;
   const missing = counted(schedule.length - first.length - last.length, 'more step');
   return [
     'sequenceDiagram',
-    ...parties.map((party) => `  participant ${nameOf(party)} as ${label(party, LONGEST_NAME)}`),
+    ...parties.map((party) => `  participant ${nameOf(party)} as ${mermaidLabel(party, LONGEST_NAME)}`),
     ...first.map(line),
     ...(isWhole ? [] : [`  Note over ${everybody}: ${missing}`]),
     ...last.map(line),
@@ -36,7 +36,7 @@ export function sequenceDiagram(schedule: readonly ScheduleStep[]): readonly str
 }
 
 /** Only a text that could take the diagram beyond Mermaid's limit is cut. */
-function label(text: string, longest: number): string {
+export function mermaidLabel(text: string, longest: number): string {
   const whole = escaped(oneLine(text).trim());
   if (whole.length <= longest * LONGEST_REFERENCE) return whole || '(nothing)';
   return escaped(truncated(oneLine(text).trim(), longest));

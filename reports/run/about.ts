@@ -1,7 +1,9 @@
 /** The facts of a run, taken from its result. A reader needs them to understand the checks. */
+
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { proofCaveat } from '../proof-checks.ts';
 import type { Report } from '../report.ts';
+import { comparisonFacts } from './comparison-facts.ts';
 import type { Named } from './record.ts';
 
 const named = (name: string, value: string | number): Named => ({ name, value });
@@ -133,6 +135,7 @@ export function aboutOf(report: Report): readonly Named[] {
         ...(children ? [named('children', children)] : []),
         named('settings', settings.length),
         ...(accepted ? [named('accepted', accepted.join(', '))] : []),
+        ...comparisonFacts(report.result),
       ];
     }
     case 'matrix': {

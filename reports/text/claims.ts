@@ -1,10 +1,12 @@
 /** The report on a changed draft, in the three parts in which it is printed: the claims, one run, and the other rules. */
+
 import type { ClaimAnswer, ComparedProperty, ComparisonResult } from '../../properties/results/result.ts';
 import { counted, oneLine } from '../characters.ts';
 import { hasOnlyClaims, isLostToLies } from '../draft-checks.ts';
 import type { Paint } from '../paint.ts';
+import { neverTakenText, repairsText } from './change-notes.ts';
 import { comparisonText, isWorse, lastLines, limitLines, scheduleLines } from './comparison.ts';
-import { wrapped } from './layout.ts';
+import { labelled, wrapped } from './layout.ts';
 
 /** How `finality compare --accept` names the loss of Theorem 1 under a dishonest coordinator. */
 export const DISHONEST_COORDINATOR = 'dishonest-coordinator';
@@ -20,7 +22,7 @@ const titleOf = (name: string, property: string): string => `${name} (${property
 
 /** `theorems`: all claims of the family, since a line is aligned before the others are known. */
 export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], paint: Paint): string {
-  const { claim, property, verdict, detail, steps, excuse, inBaseline } = answer;
+  const { claim, property, verdict, detail, run, excuse, inBaseline } = answer;
   const width = Math.max(...theorems.map((each) => titleOf(each.name, each.property).length));
   const isBroken = verdict === 'broken';
   const isExcused = excuse !== undefined || inBaseline === true;
@@ -31,11 +33,34 @@ export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], pai
     broken: isExcused ? paint.yellow : paint.red,
   }[verdict];
   const remarks = [
-    steps === undefined ? detail : `in ${counted(steps, 'step')} (${detail})`,
+    run === undefined ? detail : `in ${counted(run.schedule.length, 'step')} (${detail})`,
     ...(inBaseline === true ? ['the baseline breaks it too'] : []),
     ...(isBroken && excuse !== undefined ? [excuse] : []),
   ];
   return `${brush(verdict.padEnd(VERDICT_WIDTH))}  ${titleOf(claim, property).padEnd(width)}  ${oneLine(remarks.join('; '))}`;
+}
+
+/** What the answers do not cover, and what they rest on. */
+export function claimNoteLines(
+  { neverTaken = [], repairs }: Pick<ComparisonResult, 'neverTaken' | 'repairs'>,
+  paint: Paint,
+  isVerbose: boolean,
+): readonly string[] {
+  const note = (label: string, text: string): readonly string[] => labelled(label, VERDICT_WIDTH + 2, wrapped(text));
+  const untaken = neverTaken.flatMap((transition) => note('not taken', neverTakenText(transition))).map(paint.yellow);
+  if (repairs === undefined) return untaken;
+  const { run, needs } = repairs;
+  if (run === undefined || needs === undefined) return [...untaken, ...note('repairs', repairsText(repairs))];
+  const lines = note('repairs', `${repairsText(repairs)}${isVerbose ? '' : ' --verbose has the run.'}`).map(
+    paint.yellow,
+  );
+  const columns = [`with ${needs.repair}`, 'the change without that repair'] as const;
+  const runLines = [
+    '',
+    ...scheduleLines([run], columns, paint),
+    `  The draft of this run is ${oneLine(needs.breaksIn)}`,
+  ];
+  return [...untaken, ...lines, ...(isVerbose ? runLines : [])];
 }
 
 /** The run of the first broken claim. One that counts against the change is preferred. */

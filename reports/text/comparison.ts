@@ -6,10 +6,13 @@ import type {
   ComparisonResult,
   TellingSchedule,
 } from '../../properties/results/result.ts';
+import { timelineSteps } from '../../properties/results/timeline-steps.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
-import { isLostToLies } from '../draft-checks.ts';
+import { isLostToLies, settingText } from '../draft-checks.ts';
 import { type Paint, verdictText } from '../paint.ts';
 import { type Cell, table } from '../table.ts';
+import { baselineNote } from './change-notes.ts';
+import { stepLines } from './failure.ts';
 import { indented, labelled, packed, wrapped } from './layout.ts';
 
 const CHANGES: Readonly<Record<ComparedProperty['change'], string>> = {
@@ -20,6 +23,8 @@ const CHANGES: Readonly<Record<ComparedProperty['change'], string>> = {
   later: 'violated later',
 };
 const LABEL_WIDTH = 12;
+const LENGTHS =
+  'This table counts registry steps. A run below may have more lines, such as its timers and its violation.';
 
 export const isWorse = ({ change }: ComparedProperty): boolean => change === 'broken' || change === 'sooner';
 const isOpen = ({ verdict, why }: ComparedVerdict): boolean => why !== undefined && verdict !== 'violated';
@@ -46,7 +51,7 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
   const states = ([0, 1] as const).map((side) => grouped(settings.reduce((sum, each) => sum + each.states[side], 0)));
   return [
     `${paint.bold(first)} and ${paint.bold(second)}: ${children === 0 ? '' : `${counted(children, 'child', 'children')}, `}${counted(settings.length, 'setting', 'settings')}`,
-    ...(rows.length === 0 ? [] : ['', ...table(columns, rows, paint)]),
+    ...(rows.length === 0 ? [] : ['', ...table(columns, rows, paint), paint.dim(LENGTHS)]),
     ...alike(schedules).flatMap((group) => ['', ...scheduleLines(group, drafts, paint)]),
     '',
     ...labelled(
@@ -71,6 +76,7 @@ export function limitLines(result: ComparisonResult): readonly string[] {
   return [
     ...labelled('Undecided', LABEL_WIDTH, undecidedLines(properties.filter(isUndecided))),
     ...labelled('Proofs', LABEL_WIDTH, proofLines(result)),
+    ...labelled('Baseline', LABEL_WIDTH, baselineLines(result)),
     ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, oneLine(drafts[0]), children > 0)),
     ...labelled('Incomplete', LABEL_WIDTH, incompleteLines(settings)),
   ];
@@ -84,9 +90,18 @@ export function lastLines({ drafts, properties, claims = [] }: ComparisonResult)
     ...byLies.map(({ property }) => ({ property: `${property} under a dishonest coordinator` })),
     ...properties.filter(isWorse),
   ];
+  const hidesClaims = claims.some(({ inBaseline, coordinator }) => inBaseline === true && coordinator === undefined);
+  const besides = hidesClaims ? `, besides the claims that ${oneLine(drafts[0])} breaks too` : '';
   return wrapped(
-    `${oneLine(drafts[1])} breaks ${namesOf(broken)}; it repairs ${namesOf(properties.filter(isRepair))}${unknown}`,
+    `${oneLine(drafts[1])} breaks ${namesOf(broken)}${besides}; it repairs ${namesOf(properties.filter(isRepair))}${unknown}`,
   );
+}
+
+function baselineLines(result: ComparisonResult): readonly string[] {
+  const note = baselineNote(result);
+  return note === undefined
+    ? []
+    : [...wrapped(note.text), ...(note.command === undefined ? [] : [oneLine(note.command)])];
 }
 
 function proofLines({ lostProofs, drafts }: ComparisonResult): readonly string[] {
@@ -158,29 +173,39 @@ function alike(schedules: readonly TellingSchedule[]): readonly Group[] {
   return [...groups.values()];
 }
 
-/** The common steps are in one column; from the first difference on there are two. */
+/** For each step of a run, what the other draft does. */
+export function otherColumn(steps: number, parting: TellingSchedule['parting']): readonly string[] {
+  const { common = steps, instead = [] } = parting ?? {};
+  const afterParting = instead.length === 0 ? ['nothing of the kind'] : instead;
+  return Array.from({ length: steps }, (_, index) =>
+    index < common ? 'the same' : (afterParting[index - common] ?? ''),
+  );
+}
+
+/** The steps that show the violation are marked, as in the report of `sim`. */
 export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], paint: Paint): readonly string[] {
-  const [{ falls, setting, schedule, parting }] = group;
+  const [run] = group;
+  const { falls, schedule, parting, timeline } = run;
   const breaking = oneLine(drafts[falls]);
   const other = oneLine(drafts[falls === 0 ? 1 : 0]);
-  const common = parting?.common ?? schedule.length;
-  const instead = parting === null || parting.instead.length > 0 ? (parting?.instead ?? []) : ['nothing of the kind'];
-  const row = (step: number, left: string, right: string): readonly Cell[] => [String(step), left, right];
-  const rows = schedule.map(({ text }, index) =>
-    index < common ? row(index + 1, text, 'the same') : row(index + 1, text, instead[index - common] ?? ''),
-  );
+  const marks =
+    timeline === undefined || timeline.goesOn === true ? [] : timelineSteps(timeline).map(({ isMarked }) => isMarked);
+  const steps = schedule.map(({ text }, index) => ({
+    number: index + 1,
+    text,
+    isMarked: marks[index] ?? index === schedule.length - 1,
+  }));
   const titles = group.map(
     ({ property, rule }) =>
       `${paint.bold(paint.red(`${breaking} violates ${oneLine(property)}.`))} The rule: ${oneLine(rule)}`,
   );
   const clauses = [...new Set(group.flatMap((each) => each.clauses))];
-  const columns = [{ title: '', align: 'right' as const }, { title: breaking }, { title: other }];
   return [
     ...titles,
     ...indented([
       ...labelled('clauses', 9, packed(clauses, ', ')),
-      ...labelled('setting', 9, [oneLine(setting)]),
-      ...table(columns, rows, paint),
+      ...labelled('setting', 9, [oneLine(settingText(run))]),
     ]),
+    ...stepLines(steps, paint, { titles: [breaking, other], texts: otherColumn(steps.length, parting) }),
   ];
 }

@@ -1,5 +1,7 @@
 /** Explanations as text: the harm, the steps that did it, the cause, the fix, and the command that replays it. */
+
 import type { FailureSummary } from '../../properties/results/result.ts';
+import type { Step } from '../../properties/results/timeline-steps.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import type { Evidence } from '../check.ts';
 import { evidenceOfFailure } from '../evidence.ts';
@@ -33,15 +35,30 @@ function headline({ harm, rules }: Explanation, paint: Paint, isVerbose: boolean
   return all.map((line, index) => `${index === 0 ? paint.bold(paint.red('FAIL')) : '    '}  ${line}`);
 }
 
-function stepLines(steps: Explanation['steps'], paint: Paint): readonly string[] {
-  const digits = String(steps.at(-1)?.number).length;
-  return steps.flatMap(({ number, text, isMarked }) =>
+/** `beside`: a second column, with one text for each step. No line is wrapped then, so that the columns stay apart. */
+export function stepLines(
+  steps: readonly Pick<Step, 'number' | 'text' | 'isMarked'>[],
+  paint: Paint,
+  beside?: SecondColumn,
+): readonly string[] {
+  const margin = String(steps.at(-1)?.number).length + 4;
+  const leftWidth =
+    beside && Math.max(...[beside.titles[0], ...steps.map(({ text }) => text)].map((text) => oneLine(text).length));
+  const inColumns = (left: string, right = ''): string =>
+    `${oneLine(left).padEnd(leftWidth ?? 0)}  ${oneLine(right)}`.trimEnd();
+  const lines = steps.flatMap(({ number, text, isMarked }, index) =>
     labelled(
-      `${isMarked ? '>' : ' '} ${String(number).padStart(digits)}`,
-      digits + 4,
-      wrapped(text, widthOf(paint) - digits - 4),
+      `${isMarked ? '>' : ' '} ${String(number).padStart(margin - 4)}`,
+      margin,
+      beside === undefined ? wrapped(text, widthOf(paint) - margin) : [inColumns(text, beside.texts[index])],
     ).map((line) => (isMarked ? paint.bold(line) : line)),
   );
+  return beside === undefined ? lines : [...labelled('', margin, [paint.dim(inColumns(...beside.titles))]), ...lines];
+}
+
+interface SecondColumn {
+  readonly titles: readonly [left: string, right: string];
+  readonly texts: readonly string[];
 }
 
 /** Every step of a failure, and nothing else. */

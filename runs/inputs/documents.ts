@@ -1,10 +1,12 @@
 /** Reads the inputs that commands share; what cannot be used is an `InputError` with its path. */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';
 import { readSchedule, type SavedSchedule, type Searchable } from '../../harness/search/saved.ts';
 import { type CompositeDocument, readCompositeDocument } from '../../model/composite/composite-document.ts';
 import { type Draft, parseDraft, switchesWithoutEffect, underProfile } from '../../model/composite/draft.ts';
+import { editedTables } from '../../model/composite/machines.ts';
 import { bySchema } from '../../model/files/document.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { isPropertyId } from '../../properties/registry.ts';
@@ -19,6 +21,7 @@ import { badInput, InputError, orThrow, usageError } from '../input-error.ts';
 import { notice } from '../notices.ts';
 import { FAILURE_FILE, fileFrom } from './document-file.ts';
 import { draftFromFile, draftFromValue, isDraftFile } from './drafts/draft-file.ts';
+import { readCheckingMutation } from './drafts/idle-mutation.ts';
 
 /** What a reader makes of the bytes of a file, or of `value`, which the caller gave in its place. */
 export function readFrom<T>(path: string, read: (bytes: Uint8Array) => Parsed<T>, value?: object): T {
@@ -52,12 +55,11 @@ const DEFINITIONS = new WeakMap<Draft, object>();
 /** By its name, by a file that says it, or by its definition. `keepsCharts`: it is to run on the open engine in any case. */
 export function draftFrom(name: string, definition?: object, keepsCharts = false): Draft {
   const isFile = isDraftFile(name);
-  const draft =
-    definition !== undefined
-      ? draftFromValue(name, definition, keepsCharts)
-      : isFile
-        ? draftFromFile(name, undefined, keepsCharts)
-        : parseDraft(name);
+  const read = (asked: string): Parsed<Draft> => {
+    if (definition !== undefined) return draftFromValue(asked, definition, keepsCharts);
+    return isFile ? draftFromFile(asked, undefined, keepsCharts) : parseDraft(asked);
+  };
+  const draft = readCheckingMutation(name, read, editedTables);
   if (!draft.ok) throw new InputError(isFile ? name : '--draft', draft.problems, isFile ? EXIT.badInput : EXIT.usage);
   if (definition !== undefined) DEFINITIONS.set(draft.value, definition);
   if (isFile && draft.value.written === undefined) notice(`note: ${name} is ${draft.value.name}`);

@@ -4,22 +4,17 @@
  */
 
 import type { Draft } from '../../model/composite/draft.ts';
-import type { Observation } from '../../model/observation.ts';
-import { traceWords } from '../../properties/event-words.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { PROPERTIES, property } from '../../properties/registry.ts';
-import { arrowOf, registrySteps } from '../../properties/registry-steps.ts';
 import type {
   ComparedProperty,
   ComparedVerdict,
   ComparisonResult,
-  ScheduleStep,
   TellingSchedule,
 } from '../../properties/results/result.ts';
-import { sentence } from '../../properties/sentences.ts';
 import { MAIN_SCENARIOS } from '../composite/scenario.ts';
 import type { BlockResult } from '../run/campaign.ts';
-import { cutAt, type Run, runTape } from '../run/run.ts';
+import { cutAt, runTape } from '../run/run.ts';
 import { runTimeline } from '../run/run-timeline.ts';
 import { failingOf, runsUntil, shortestOf } from '../run/search.ts';
 import { plainAct } from '../systems/composite/model-checked/scene.ts';
@@ -29,6 +24,7 @@ import { type CompositePlan, CompositeSystem } from '../systems/composite/system
 import type { JobRunner } from '../workers/jobs.ts';
 import { BASELINE, CHANGED, type ClaimSearch, type Side, type Violation } from './claims/search.ts';
 import type { ComparisonOptions, Pair } from './compared-scenes.ts';
+import { sideBySide } from './side-by-side.ts';
 
 /** Runs per draft. */
 const RUNS = 4_000;
@@ -130,10 +126,10 @@ export class ComparedRuns {
     const there = runTape(new CompositeSystem(this.drafts[side === CHANGED ? BASELINE : CHANGED]), act, scenario, tape);
     const violation = here.violations.find((each) => each.property === id);
     if (violation === undefined) throw new Error(`a run of ${system.name} violated ${id} once and not again`);
-    const run = {
-      ...scheduleOf(id, side, here, cutAt(here, violation), there),
-      timeline: runTimeline(system, here, violation),
-    };
+    const { rule, clauses } = property(id);
+    const violating = { timeline: runTimeline(system, here, violation), trace: cutAt(here, violation) };
+    const setting = `seeded runs, ${scenario.name}`;
+    const run = { property: id, rule, clauses, falls: side, setting, ...sideBySide(violating, there) };
     return { steps: found.summary.steps, run, isOfBoth: there.violations.some((each) => each.property === id) };
   }
 }
@@ -143,28 +139,4 @@ function verdictOf(id: PropertyId, draft: Draft, seen: BlockResult): ComparedVer
   if (failingOf(seen, id).length > 0) return { ...about, verdict: 'violated', runs: null };
   const exercised = seen.exercised[PROPERTIES.findIndex((each) => each.id === id)] ?? 0;
   return { ...about, verdict: exercised > 0 ? 'held' : 'not exercised', runs: seen.runs };
-}
-
-/** The last line is the observation that completes the violation, even if it does not count as a step. */
-function scheduleOf(id: PropertyId, falls: 0 | 1, here: Run, cut: readonly Observation[], there: Run): TellingSchedule {
-  const { rule, clauses } = property(id);
-  const schedule = told(cut, [...new Set([...registrySteps(cut), cut.length - 1])]);
-  const other = told(there.trace, registrySteps(there.trace)).map(({ text }) => text);
-  const parts = schedule.findIndex(({ text }, index) => other[index] !== text);
-  const common = parts < 0 ? schedule.length : parts;
-  const setting = `seeded runs, ${here.scenario.name}`;
-  return { property: id, rule, clauses, falls, setting, schedule, parting: { common, instead: other.slice(common) } };
-}
-
-/** A repeated step is shown once, because a composite that never closes is driven until the run ends. */
-function told(trace: readonly Observation[], indexes: readonly number[]): readonly ScheduleStep[] {
-  const steps = indexes.flatMap((index) => trace[index] ?? []);
-  const words = traceWords(trace);
-  const texts = steps.map((each, place) => sentence(each, false, words[indexes[place] as number]));
-  return steps.flatMap((step, index) => {
-    if (texts[index - 1] === texts[index]) return [];
-    const next = texts.findIndex((text, later) => later > index && text !== texts[index]);
-    const times = (next < 0 ? texts.length : next) - index;
-    return [{ text: `${texts[index]}${times > 1 ? `, ${times} times` : ''}`, ...arrowOf(step) }];
-  });
 }

@@ -1,13 +1,12 @@
 /** What the searches of two drafts in the same settings come to: verdicts, changes, and a schedule for each change. */
 
+import type { Tables } from '../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
 import type { Observation } from '../../model/observation.ts';
 import { withCauses } from '../../properties/derived-causes.ts';
-import { traceWords } from '../../properties/event-words.ts';
 import type { Property, PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
-import { registrySteps } from '../../properties/registry-steps.ts';
 import type {
   ClaimAnswer,
   ComparedProperty,
@@ -15,8 +14,8 @@ import type {
   ComparisonResult,
   TellingSchedule,
 } from '../../properties/results/result.ts';
-import { scheduleWithOutcomes, sentence } from '../../properties/sentences.ts';
 import { violationTimeline } from '../../properties/timeline.ts';
+import type { Way } from '../model-checker/counterexample.ts';
 import { partingOf } from '../model-checker/parting.ts';
 import { Rows } from '../model-checker/rows.ts';
 import type { Judged } from '../model-checker/way-timeline.ts';
@@ -25,6 +24,7 @@ import type { SentDraft } from '../system.ts';
 import type { CompositeBounds } from '../systems/composite/model-checked/bounds.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import { type Fallen, judgedIn, type Scene, type SceneOptions, type SceneSetting, searchableIn } from './scenes.ts';
+import { sideBySide } from './side-by-side.ts';
 
 export type Pair<T> = readonly [T, T];
 
@@ -42,7 +42,9 @@ export interface ComparisonOptions extends Lanes {
   readonly show?: (text: string) => void;
   /** Is told each answer on a claim as soon as it is known, and then all of them. */
   readonly onAnswer?: (answer: ClaimAnswer) => void;
-  readonly onClaims?: (answered: Pick<ComparisonResult, 'drafts' | 'claims'>) => void;
+  readonly onClaims?: (answered: Pick<ComparisonResult, 'drafts' | 'claims' | 'neverTaken' | 'repairs'>) => void;
+  /** Is given the tables of the changed draft after each search and proof of a claim. */
+  readonly onTables?: ((tables: Tables) => void) | undefined;
   /** Awaited between two slices of a search in this thread, so that an interruption is heard. */
   readonly pause?: () => Promise<unknown>;
   /** Receives a message about a change that had no effect. */
@@ -133,7 +135,7 @@ export function changeOf(first: ComparedVerdict, second: ComparedVerdict): Compa
 }
 
 export function tellingSchedule(
-  { property: id, way }: Fallen,
+  { property: id, way, endless = [] }: Fallen,
   falls: 0 | 1,
   sides: Pair<Compared>,
   setting: NamedSetting,
@@ -141,36 +143,26 @@ export function tellingSchedule(
   const { rule, clauses } = property(id);
   const { assembly, nameOf } = searchableIn(sides[falls === 0 ? 1 : 0].draft, setting);
   const parting = partingOf(new Rows(assembly(judgedIn(setting))), way, nameOf);
-  const cut = way.trace.slice(0, way.at + 1);
-  const counted = registrySteps(cut);
-  /** Observations of the steps that both drafts take, including those before the first step. */
-  const before = way.steps
-    .slice(parting?.common ?? way.steps.length)
-    .reduce((sum, { said }) => sum - said.length, way.trace.length);
-  const common = counted.filter((index) => index < before).length;
-  const instead = parting === null ? [] : [...way.trace.slice(0, before), ...parting.instead];
+  const trace = withCausesInSteps(way).slice(0, way.at + 1);
+  const { properties, judgement } = sides[falls];
+  const timeline = violationTimeline(trace, { property: property(id), properties, judgement, clock: 'steps' });
+  const ownSteps = way.steps.slice(parting?.common ?? way.steps.length);
+  const sharedEvents = way.trace.length - ownSteps.flatMap(({ said }) => said).length;
+  const replayed = { trace: [...way.trace.slice(0, sharedEvents), ...(parting?.instead ?? [])] };
   return {
     property: id,
     rule,
     clauses,
     falls,
     setting: setting.name,
-    schedule: scheduleWithOutcomes(cut),
-    parting: parting && { common, instead: inWords(instead, before) },
-    timeline: violationTimeline(withCauses(cut), {
-      property: property(id),
-      properties: sides[falls].properties,
-      judgement: sides[falls].judgement,
-      clock: 'steps',
-    }),
+    ...sideBySide({ timeline, trace, endless }, replayed),
   };
 }
 
-/** The registry steps from a position on, or the last observation if there are none. */
-function inWords(trace: readonly Observation[], from: number): readonly string[] {
-  const earlier = registrySteps(trace).filter((index) => index < from).length;
-  const steps = scheduleWithOutcomes(trace).slice(earlier);
-  if (steps.length > 0) return steps.map(({ text }) => text);
-  const last = trace.length > from ? trace.slice(-1) : [];
-  return last.map((each) => sentence(each, false, traceWords(trace)[trace.length - 1]));
+/** Within a step, each observation leads to the next one. A run shows the timers that have led to one of its steps. */
+function withCausesInSteps({ trace, steps }: Way): readonly Observation[] {
+  const followers = new Set(steps.flatMap(({ said }) => said.slice(1).map(({ seq }) => seq)));
+  return withCauses(trace).map((each) =>
+    each.cause === undefined && followers.has(each.seq) ? { ...each, cause: each.seq - 1 } : each,
+  );
 }

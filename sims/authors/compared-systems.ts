@@ -7,8 +7,6 @@ import type {
   TellingSchedule,
   VerificationResult,
 } from '../../properties/results/result.ts';
-import { scheduleOf } from '../../properties/sentences.ts';
-import { withoutStamp } from '../generic-engine/narration.ts';
 import { walkAgain } from '../generic-engine/replayed-walk.ts';
 import { optionsOf, Space } from '../generic-engine/space.ts';
 import type { OpenSystem } from '../generic-engine/system.ts';
@@ -18,6 +16,7 @@ import type { SavedWalk } from '../model-checker/saved-walk.ts';
 import type { Slices } from '../model-checker/slices.ts';
 import type { Verified } from '../model-checker/verified.ts';
 import { changeOf, type Pair } from './compared-scenes.ts';
+import { type Replayed, sideBySide } from './side-by-side.ts';
 
 /** In slices; undefined if it was interrupted. */
 export function* comparingSystems(
@@ -49,8 +48,8 @@ export function* comparingSystems(
     schedules: properties.flatMap(({ property, change }) => {
       if (change === 'same') return [];
       return change === 'broken' || change === 'sooner'
-        ? telling(property, 1, second, systems[0])
-        : telling(property, 0, first, systems[1]);
+        ? telling(property, 1, second, systems)
+        : telling(property, 0, first, systems);
     }),
   };
 }
@@ -82,33 +81,30 @@ export function telling(
   id: string,
   falls: 0 | 1,
   { result, walks }: Verified,
-  other: OpenSystem,
+  systems: Pair<OpenSystem>,
 ): readonly TellingSchedule[] {
   const failure = result.failures.find(({ property }) => property === id);
   const saved = walks?.find(({ property }) => property === id);
-  if (failure === undefined || saved === undefined) return [];
+  if (failure?.timeline === undefined || saved === undefined) return [];
   const { rule, clauses, timeline } = failure;
-  const end = failure.seen.at(-1)?.replace(/^then: /, '');
-  const isApart = end !== undefined && end !== failure.schedule.at(-1)?.text;
-  const schedule = [...failure.schedule, ...(isApart ? [{ text: end, from: 'engine', to: null }] : [])];
-  const lines = linesOn(other, saved);
-  const common = schedule.findIndex(({ text }, index) => withoutStamp(text) !== lines[index]);
-  const parting = common < 0 ? null : { common, instead: lines.slice(common) };
-  const setting = boundsText(result);
-  return [{ property: id, rule, clauses, falls, setting, schedule, parting, ...(timeline && { timeline }) }];
+  const lastSeq = timeline.events.at(-1)?.seq ?? 0;
+  const trace = replayedOn(systems[falls], saved).trace.slice(0, lastSeq + 1);
+  const endless = timeline.goesOn === true ? failure.seen.slice(-1) : [];
+  const run = sideBySide({ timeline, trace, endless }, replayedOn(systems[falls === 0 ? 1 : 0], saved));
+  return [{ property: id, rule, clauses, falls, setting: boundsText(result), ...run }];
 }
 
-/** What a system does with the schedule of another one, up to the first step that it cannot take. */
-function linesOn(system: OpenSystem, { schedule, setting, property }: SavedWalk): readonly string[] {
+/** What a system does with a schedule, up to the first step that it cannot take. */
+function replayedOn(system: OpenSystem, { schedule, setting, property }: SavedWalk): Replayed {
   const space = new Space(system.compiled, optionsOf(setting));
   const { walk } = walkAgain(space, schedule);
   const stuck = schedule.findIndex(({ step }, index) => walk.steps[index]?.step.name !== step);
   const trace = walk.trace.slice(0, walk.steps[stuck]?.from);
-  const lines = scheduleOf(trace).map(({ text }) => text);
-  if (stuck >= 0) return [...lines, `does not take the step "${schedule[stuck]?.step}"`];
+  if (stuck >= 0) return { trace, ending: `does not take the step "${schedule[stuck]?.step}"` };
   const judged = system.properties.find(({ id }) => id === property);
-  if (judged === undefined) return [...lines, `has no property ${property}`];
+  if (judged === undefined) return { trace, ending: `has no property ${property}` };
   const onward = possibleAt(space, walk.state).find(({ step, changes }) => changes && !step.isFault);
-  if (judged.kind === 'liveness' && onward !== undefined) return [...lines, `can go on with "${onward.step.name}"`];
-  return [...lines, `does not violate ${property} here`];
+  if (judged.kind === 'liveness' && onward !== undefined)
+    return { trace, ending: `can go on with "${onward.step.name}"` };
+  return { trace, ending: `does not violate ${property} here` };
 }

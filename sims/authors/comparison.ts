@@ -8,17 +8,21 @@ import type { Draft } from '../../model/composite/draft.ts';
 import { MACHINES, machineOf } from '../../model/composite/machines.ts';
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
+import { type OutlineChange, withoutRows } from '../../model/machine/outline-changes.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import { judgementFor } from '../../properties/property.ts';
-import type { ClaimAnswer, ComparisonResult } from '../../properties/results/result.ts';
+import type { ChangedRule, ClaimAnswer, ComparisonResult, RepairsAnswer } from '../../properties/results/result.ts';
 import type { Theorem } from '../../properties/theorems.ts';
 import type { Provable } from '../prover/proving.ts';
 import { CompositeSystem, sent } from '../systems/composite/system.ts';
 import type { JobRunner } from '../workers/jobs.ts';
+import { affectedClauses } from './affected-clauses.ts';
 import { answerClaims, type ClaimPlan } from './claims/answers.ts';
 import { compositeClaims, provableIn } from './claims/composite.ts';
+import { type Rereading, repairsAnswer } from './claims/repairs.ts';
 import { lostProofsOf, withClaims } from './claims/result.ts';
 import { specialisedSearch } from './claims/search.ts';
+import { TakenTransitions } from './claims/taken-transitions.ts';
 import { ComparedRuns } from './compared-runs.ts';
 import {
   type Compared,
@@ -35,19 +39,40 @@ import { judgedIn } from './scenes.ts';
 /** The stages of a comparison, in their order. */
 export interface Stages {
   readonly about: Pick<ComparisonResult, 'drafts' | 'children'>;
-  claims(): Promise<readonly ClaimAnswer[]>;
+  claims(onTables?: ComparisonOptions['onTables']): Promise<readonly ClaimAnswer[]>;
+  /** Only for composites. */
+  repairs?(claims: readonly ClaimAnswer[]): Promise<RepairsAnswer | undefined>;
   /** Undefined if it was stopped. */
   properties(claims: readonly ClaimAnswer[]): Promise<ComparisonResult | undefined>;
   /** Absent unless the prover accepts both drafts. */
   readonly provables?: Pair<Provable> | undefined;
 }
 
+/** What the second draft changes in the first. */
+export interface DraftChange {
+  readonly transitions: readonly OutlineChange[];
+  readonly rules: readonly ChangedRule[];
+}
+
 /** After an interruption, the result has what was decided until then. */
-export async function compareInStages(stages: Stages, options: ComparisonOptions): Promise<ComparisonResult> {
-  const claims = await stages.claims();
-  options.onClaims?.({ ...stages.about, claims });
+export async function compareInStages(
+  stages: Stages,
+  change: DraftChange,
+  options: ComparisonOptions,
+): Promise<ComparisonResult> {
+  const taken = new TakenTransitions(change.transitions);
+  const claims = await stages.claims((tables) => taken.note(tables));
+  const repairs = await stages.repairs?.(claims);
+  const notes = { neverTaken: taken.neverTaken(claims).map(withoutRows), ...(repairs && { repairs }) };
+  options.onClaims?.({ ...stages.about, claims, ...notes });
   const compared = options.stop() ? undefined : await stages.properties(claims);
-  const result = withClaims(compared ?? { ...stages.about, settings: [], properties: [], schedules: [] }, claims);
+  const answered = {
+    ...withClaims(compared ?? { ...stages.about, settings: [], properties: [], schedules: [] }, claims),
+    transitions: change.transitions.map(withoutRows),
+    changedRules: change.rules,
+    ...notes,
+  };
+  const result = { ...answered, affectedClauses: affectedClauses(answered) };
   if (stages.provables === undefined || !options.comparesProofs) return result;
   options.show?.('Comparing the proofs');
   const lostProofs = await lostProofsOf(result, stages.provables, options);
@@ -62,12 +87,18 @@ function closed(draft: Draft): Draft {
   return { ...draft, written: { from: draft.name, rules: [], ...draft.written, machines } };
 }
 
-export function compositeStages(runner: JobRunner, drafts: Pair<Draft>, options: ComparisonOptions): Stages {
+export function compositeStages(
+  runner: JobRunner,
+  drafts: Pair<Draft>,
+  options: ComparisonOptions,
+  rereading?: Rereading,
+): Stages {
   const runs = new ComparedRuns(runner, drafts, options);
   const isGeneric = needsGenericEngine(drafts);
   return {
     about: { drafts: [drafts[0].name, drafts[1].name], children: options.children },
-    claims: () => compositeClaims(drafts, runs, options),
+    claims: (onTables) => compositeClaims(drafts, runs, { ...options, onTables }),
+    repairs: async (claims) => rereading && repairsAnswer(drafts[1], claims, rereading, options),
     async properties(claims) {
       if (isGeneric) return compareOpenDrafts(drafts, options, false);
       const searched = await compareTuned(runner, drafts, options);
@@ -130,12 +161,15 @@ export function familyStages(
   const judgement = judgementFor(REFERENCE_SWITCHES);
   const side = (draft: FamilyDraft): Compared => ({ draft, properties, judgement, isRequired: () => true });
   const sides = [side(drafts[0]), side(drafts[1])] as const;
-  const searches = [...settings, ...settingsOfClaims].map((setting) => specialisedSearch(sides, setting, options));
   const proof = provables && { provable: provables[1], covers: bounds };
   const doubt = (): string | undefined => drafts[1].written?.unchecked?.[0];
   return {
     about: { drafts: [drafts[0].name, drafts[1].name], children: 0 },
-    claims: () => answerClaims({ theorems, searches, bounds, proof, doubt }, options),
+    claims(onTables) {
+      const watched = { ...options, onTables };
+      const searches = [...settings, ...settingsOfClaims].map((setting) => specialisedSearch(sides, setting, watched));
+      return answerClaims({ theorems, searches, bounds, proof, doubt }, watched);
+    },
     async properties() {
       const scenes = await searchBoth(runner, drafts, settings, options);
       return scenes && { ...compareScenes(sides, settings, scenes), children: 0 };

@@ -3,7 +3,7 @@
  * schedule.
  */
 
-import { type ChangedTransition, cameUp } from '../../model/composite/changed-transitions.ts';
+import { type ChangedTransition, cameUp, type Tables } from '../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { DelegationDraft } from '../../model/delegation/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
@@ -42,6 +42,8 @@ export interface Scene {
 export interface Fallen {
   readonly property: PropertyId;
   readonly way: Way;
+  /** For a run that never closes: what happens after the way. */
+  readonly endless?: readonly string[];
 }
 
 /** An act within bounds, and what it is judged by: each step, or whether everything ends. */
@@ -82,6 +84,7 @@ export function* exploringScene(
   draft: Draft | FamilyDraft,
   setting: SceneSetting,
   options: SceneOptions,
+  onTables?: (tables: Tables) => void,
 ): Slices<Scene> {
   const { mostStates, only, until = [], changes = [], skipsCovered = false } = options;
   const searchable = searchableIn(draft, setting);
@@ -92,11 +95,12 @@ export function* exploringScene(
     const fairness = 'act' in setting ? fairnessOf(draft as Draft, asked) : asked;
     const closure = yield* closing([searchable], end, mostStates, fairness);
     const { verdict, states, tables } = closure;
+    for (const each of tables) onTables?.(each);
     return {
       states,
       upTo: verdict === 'not judged' ? 0 : null,
       exercised: verdict === 'held' || verdict === 'violated' ? [end.id] : [],
-      fallen: openEnds(closure).map(([way]) => ({ property: end.id, way: sendable(way) })),
+      fallen: openEnds(closure).map(([way, endless]) => ({ property: end.id, way: sendable(way), endless })),
       cameUp: tables.some((each) => cameUp(changes, each)),
     };
   }
@@ -112,6 +116,7 @@ export function* exploringScene(
     skipsCovered,
     ...wanted,
   });
+  onTables?.(rows.reactions);
   return {
     states: explored.states,
     upTo: explored.ended === 'complete' ? null : explored.depth - 1,

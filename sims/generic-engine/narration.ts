@@ -225,7 +225,7 @@ export const stamped = (line: Observation, ms: number): Observation =>
     ? { ...line, at: Math.round(ms), text: `${line.text.slice(0, MAX_TEXT - 32)} [${ms} ms]` }
     : line;
 
-export const withoutStamp = (text: string): string => text.replace(/ \[[\d.]+ ms]$/, '');
+const withoutStamp = (text: string): string => text.replace(/ \[[\d.]+ ms]$/, '');
 
 export const unstamped = (line: Observation): Observation =>
   line.type === 'stepped' ? { ...line, text: withoutStamp(line.text) } : line;

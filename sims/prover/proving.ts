@@ -34,6 +34,8 @@ export interface Proved {
   readonly result: ProofResult;
   readonly traces: readonly FoundTrace[];
   readonly failures: readonly Failure[];
+  /** They record the transitions that came up in the invariants. */
+  readonly tables: readonly Tables[];
 }
 
 const NOT_CROSS_CHECKED: CrossChecked = { runs: 0, violated: new Map() };
@@ -110,6 +112,7 @@ export function* proving(provable: Provable, mostViews: number, runs = 0): Slice
       ],
       failures: refutations.map(({ summary }) => summary),
     },
+    tables: attempt.tables,
     traces: refutations.flatMap(({ trace }) => trace ?? []),
     failures: refutations.flatMap(({ failure }) => failure ?? []),
   };

@@ -1,6 +1,6 @@
 /** The calls of a timeline: which events answer one, and from when to when each access to the log was open. */
 import type { Timeline } from '../../../properties/results/timeline.ts';
-import { earlier } from './shown.ts';
+import { earlier } from '../../../properties/results/timeline-steps.ts';
 
 export interface Reply {
   /** The party that made the call. */

@@ -3,10 +3,10 @@
  * other ways there were.
  */
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
+import { earlier } from '../../../properties/results/timeline-steps.ts';
 import { grouped } from '../../characters.ts';
 import { html, type Markup, name, type Part } from '../markup.ts';
 import { whenOf } from './line.ts';
-import { earlier } from './shown.ts';
 
 interface Stay {
   readonly state: string;

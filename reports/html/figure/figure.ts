@@ -4,12 +4,11 @@
  * seen.
  */
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
+import { mainEvents, stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import { grouped } from '../../characters.ts';
-import { stepNumbers } from '../../explanation/steps.ts';
 import { html, type Markup, name, type Part } from '../markup.ts';
 import { type Exchange, type Layout, layoutOf } from './layout.ts';
 import { lineOf } from './line.ts';
-import { mainEvents } from './shown.ts';
 
 const ROWS_OF_A_PIECE = 50;
 const VERDICTS_SHOWN = 4;

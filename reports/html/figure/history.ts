@@ -1,7 +1,7 @@
 /** The history of a log: a bar for each call from its start to its answer, so that a reader sees which calls overlapped. */
 import type { Timeline } from '../../../properties/results/timeline.ts';
+import { stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import { counted } from '../../characters.ts';
-import { stepNumbers } from '../../explanation/steps.ts';
 import { html, name, type Part } from '../markup.ts';
 import { type Access, accessesOf } from './calls.ts';
 import { share, stepMark } from './figure.ts';

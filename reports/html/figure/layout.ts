@@ -3,8 +3,8 @@
  * are shown have a row, and an arrow leads around those that are not.
  */
 import type { Timeline } from '../../../properties/results/timeline.ts';
+import { earlier } from '../../../properties/results/timeline-steps.ts';
 import { accessesOf, replyOf } from './calls.ts';
-import { earlier } from './shown.ts';
 
 interface Place {
   readonly row: number;

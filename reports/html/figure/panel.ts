@@ -1,12 +1,11 @@
 /** What a reader who steps through a timeline sees beside it: how things stood after one event, and what changed. */
 import type { Timeline } from '../../../properties/results/timeline.ts';
+import { earlier, stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
 import { grouped } from '../../characters.ts';
-import { stepNumbers } from '../../explanation/steps.ts';
 import { html, type Markup, name, type Part } from '../markup.ts';
 import { lineOf, whenOf } from './line.ts';
 import { momentAfter } from './moment.ts';
-import { earlier } from './shown.ts';
 
 export const VERDICT_MARKS: Readonly<Record<PropertyVerdict, string>> = {
   violated: '✗',

@@ -1,5 +1,7 @@
 /** A counterexample: its diagram or its steps, the messages on the wire, and where it comes from. */
+
 import type { Timeline } from '../../../properties/results/timeline.ts';
+import { timelineSteps } from '../../../properties/results/timeline-steps.ts';
 import { grouped } from '../../characters.ts';
 import type { Evidence } from '../../check.ts';
 import type { Cause } from '../../explanation/index.ts';
@@ -40,8 +42,9 @@ const steps = (texts: readonly string[]): Part =>
 function sideBySide({ schedule, where, timeline }: Evidence, other: NonNullable<Evidence['other']>): Markup {
   const texts = schedule.map(({ text }) => text);
   const { draft, common, instead } = other;
-  /** What the last step leads to is what differs, where the step itself is the same in both. */
-  const end = timeline?.events[timeline.witnesses.at(-1) ?? -1];
+  /** In the records of earlier releases, the steps may lack the violation. */
+  const isViolationShown = timeline === undefined || texts.includes(timelineSteps(timeline).at(-1)?.text ?? '');
+  const end = isViolationShown ? undefined : timeline.events[timeline.witnesses.at(-1) ?? -1];
   return html`<table class="sides"><caption>The same schedule in both drafts (${where.name}: ${where.value})</caption>
 <thead><tr><th>step</th><th>this draft</th><th>${name(draft)}</th></tr></thead>
 <tbody>${Array.from(

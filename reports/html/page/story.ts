@@ -1,7 +1,7 @@
 /** The explanation of a failure: its steps, cause and fix, what would be right, and since when it was bound to happen. */
 import type { Timeline } from '../../../properties/results/timeline.ts';
+import { stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import type { Explanation } from '../../explanation/index.ts';
-import { stepNumbers } from '../../explanation/steps.ts';
 import { lineOf, stepMark } from '../figure/index.ts';
 import { html, type Markup, name, type Part, prose } from '../markup.ts';
 

@@ -16,6 +16,7 @@ import { type ClosedCharts, closeCharts } from '../../../model/composite/own-mac
 import { isSlipOfTag } from '../../../model/composite/own-outputs.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
+import type { Outlines } from '../../../model/machine/outline.ts';
 import { surplusNotes } from '../../../model/machine/redraws.ts';
 import { refuseUnknownMark } from '../../../model/machine/unreachable.ts';
 import { TIMERS } from '../../../model/names.ts';
@@ -28,6 +29,7 @@ import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts
 export interface ClosedDraft {
   readonly definition: Pick<DraftDefinition, 'extends' | 'switches' | 'rules' | 'claims'>;
   readonly machines: OwnMachines;
+  readonly outlines: Outlines;
   readonly added: Added;
   /** What is named but has no effect. */
   readonly notes: readonly string[];
@@ -113,6 +115,7 @@ export function closedDraft(
   const answer = {
     definition,
     machines: closed.machines,
+    outlines: closed.outlines ?? {},
     added,
     notes: [...notes, ...closed.notes, ...surplusNotes([roles, properties])],
   };

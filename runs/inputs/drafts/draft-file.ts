@@ -2,15 +2,17 @@
  * A draft that is named by a file: `./my-draft.ts`, `./my-draft.ts@HEAD~1` as git has it, `./my-draft.ts+switch=value`. Its code
  * runs in a process of its own with limits; only tables and names come back.
  */
+
 import { spawnSync } from 'node:child_process';
 import { basename, dirname, resolve } from 'node:path';
 import { builtFile, IS_SOURCE, packaged } from '../../../io/package-files.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
-import { draftOf, readDefinition } from '../../../model/composite/draft-definition.ts';
+import { type DraftDefinition, draftOf, readDefinition } from '../../../model/composite/draft-definition.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { textOf } from '../../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
+import type { Outlines } from '../../../model/machine/outline.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
 import type { Incomplete } from '../../../model/protocol/pieces.ts';
 import { isSystem } from '../../../model/system/system-model.ts';
@@ -20,6 +22,7 @@ import { withImported } from '../../fingerprints/imported-files.ts';
 import { textOf as textOfFile } from '../../fingerprints/target-files.ts';
 import { notice } from '../../notices.ts';
 import { closedDefinition, type DraftAnswer, type DraftText, problemOf } from './closing.ts';
+import { FILE_DETAILS, switchesNamedIn } from './file-details.ts';
 import { definitionIn, type Loaded, loadedValue } from './in-process.ts';
 
 const NAME = /^(?<path>-|.+?\.(?:jsonc?|ya?ml|gz|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/i;
@@ -68,7 +71,7 @@ export function draftFromFile(name: string, reader = readerProgram(), keepsChart
   if (isDocumentName(path)) {
     const read = (value: unknown) => readDefinition(value, true);
     const definition = readDocument(bytes.value, { name: 'draft', kind: /^draft$/, maxBytes: LIMITS.draftBytes, read });
-    return definition.ok ? draftOf(definition.value, {}, file, more) : definition;
+    return definition.ok ? withDetails(draftOf(definition.value, {}, file, more), definition.value, {}) : definition;
   }
   const answer = said({ path, more, bytes: bytes.value }, reader);
   const isOpen = answer.ok && ('isOpenDraft' in answer.value || (keepsCharts && 'machines' in answer.value));
@@ -134,10 +137,20 @@ function draftIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'
       'give it with a task or a workflow, and compare it with a draft of its own kind',
     );
   if ('isOpenDraft' in answer.value) throw new RangeError(`${path} has not been run in this process`);
-  const { definition, machines, added, notes, open } = answer.value;
+  const { definition, machines, outlines, added, notes, open } = answer.value;
   for (const note of notes) notice(`warning: ${file}: ${note}`);
   const draft = draftOf(definition, machines, file, more, added);
-  return draft.ok && open !== undefined ? parsed({ ...draft.value, open }) : draft;
+  return withDetails(draft.ok && open !== undefined ? parsed({ ...draft.value, open }) : draft, definition, outlines);
+}
+
+function withDetails(
+  draft: Parsed<Draft>,
+  definition: Pick<DraftDefinition, 'extends' | 'switches'>,
+  outlines: Outlines,
+): Parsed<Draft> {
+  const namedSwitches = [...switchesNamedIn(definition.extends), ...Object.keys(definition.switches ?? {})];
+  if (draft.ok) FILE_DETAILS.set(draft.value, { outlines, namedSwitches });
+  return draft;
 }
 
 type Code =

@@ -1,15 +1,19 @@
 /** A draft of the gate or of sagas, by its name, its file or its definition. */
+
 import type { Acts, ClosedForActs } from '../../../model/family/closing.ts';
 import { familyDraftOf, readFamilyDefinition } from '../../../model/family/definition.ts';
 import { familyOf } from '../../../model/family/families.ts';
-import type { Family, FamilyDraft } from '../../../model/family/family.ts';
+import { type Family, type FamilyDraft, ownMachinesOf } from '../../../model/family/family.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
+import type { EditedMachine } from '../../../model/machine/unaffected.ts';
 import { EXIT } from '../../exit.ts';
 import { isDocumentName } from '../../files.ts';
 import { orThrow } from '../../input-error.ts';
 import { notice } from '../../notices.ts';
 import { fileNamed, isDraftFile, readerProgram, said, saidHere } from './draft-file.ts';
+import { FILE_DETAILS } from './file-details.ts';
+import { readCheckingMutation } from './idle-mutation.ts';
 
 /** Undefined if the file holds something else, such as a draft of composites. */
 function closedIn(name: string, acts?: Acts, definition?: object): Parsed<ClosedForActs | undefined> {
@@ -29,7 +33,7 @@ function switchesIn(value: unknown): Parsed<ClosedForActs | undefined> {
   const family = familyOf(Object(value).extends);
   if (family === undefined) return parsed(undefined);
   const read = readFamilyDefinition(family, value, true);
-  return read.ok ? parsed({ data: { ...read.value, machines: [] }, closed: [], notes: [] }) : read;
+  return read.ok ? parsed({ data: { ...read.value, machines: [] }, closed: [], outlines: {}, notes: [] }) : read;
 }
 
 /** Undefined for a draft of composites. A file is run to find out. */
@@ -48,15 +52,25 @@ export function familyDraftFrom<Draft extends FamilyDraft, Act>(
   const { kind, prefix, of } = family;
   if (!isDraftFile(name))
     return orThrow('--draft', family.parse(familyOf(name) === undefined ? `${prefix}${name}` : name), EXIT.usage);
-  const answer = orThrow(name, closedIn(name, { kind, all: acts }, definition));
-  if (answer === undefined || familyOf(answer.data.extends)?.kind !== kind)
-    return orThrow(
-      name,
-      refused('/extends', `it is no draft of ${of}`, `write '${prefix}reference' or '${prefix}published'`),
+  const read = (asked: string): Parsed<Draft> => {
+    const answer = closedIn(asked, { kind, all: acts }, definition);
+    if (!answer.ok) return answer;
+    if (answer.value === undefined || familyOf(answer.value.data.extends)?.kind !== kind)
+      return refused('/extends', `it is no draft of ${of}`, `write '${prefix}reference' or '${prefix}published'`);
+    const { data, closed, outlines, notes } = answer.value;
+    const { file, more } = fileNamed(asked);
+    for (const note of notes) notice(`warning: ${file}: ${note}`);
+    const draft = familyDraftOf(family, data, closed, file, more);
+    if (draft.ok) FILE_DETAILS.set(draft.value, { outlines });
+    return draft;
+  };
+  const editedMachinesOf = (draft: Draft): readonly EditedMachine[] =>
+    acts.flatMap((act) =>
+      Object.entries(ownMachinesOf(draft, family.needs(act)).machines).flatMap(([machine, edited]) =>
+        edited === undefined ? [] : [{ name: machine, edited, given: family.given(draft, act, machine) }],
+      ),
     );
-  const { file, more } = fileNamed(name);
-  for (const note of answer.notes) notice(`warning: ${file}: ${note}`);
-  const draft = orThrow(name, familyDraftOf(family, answer.data, answer.closed, file, more));
+  const draft = orThrow(name, readCheckingMutation(name, read, editedMachinesOf));
   if (draft.written === undefined) notice(`note: ${name} is ${draft.name}`);
   return draft;
 }

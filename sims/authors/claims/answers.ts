@@ -30,10 +30,12 @@ export interface ClaimPlan {
 export async function proofsOf(
   provable: Provable,
   ids: readonly string[],
-  options: ComparisonOptions,
+  options: Pick<ComparisonOptions, 'stop' | 'pause' | 'onTables'>,
 ): Promise<readonly ProvedProperty[]> {
   if (ids.length === 0 || options.stop()) return [];
-  return (await interruptibly(proving(narrowed(provable, ids), MAX_VIEWS), options)).result.properties;
+  const { result, tables } = await interruptibly(proving(narrowed(provable, ids), MAX_VIEWS), options);
+  for (const each of tables) options.onTables?.(each);
+  return result.properties;
 }
 
 /** Every claim of the plan gets one answer, also after an interruption. They come in the order in which they were known. */
@@ -137,12 +139,13 @@ class Answering {
   }
 
   private answer(
-    { name, property, coordinator }: Theorem,
+    { name, statement, property, coordinator }: Theorem,
     found: Pick<ClaimAnswer, 'verdict' | 'detail'> & Partial<ClaimAnswer>,
   ): void {
     const excuse = this.plan.excuse?.(property);
     const answer: ClaimAnswer = {
       claim: name,
+      statement,
       property,
       ...(coordinator && { coordinator }),
       required: excuse === undefined,

@@ -53,11 +53,12 @@ export async function compositeClaims(
     options.onAnswer?.(answer);
     if (answer.claim !== UNDER_HONESTY.atomicity.name || answer.verdict !== 'broken') return;
     /** A dishonest coordinator may act like an honest one. The violation counts once. */
-    const { name: claim, property, coordinator } = atomicityDespiteLies;
+    const { name: claim, statement, property, coordinator } = atomicityDespiteLies;
     const { inBaseline, excuse } = answer;
     const excuses = { ...(inBaseline && { inBaseline }), ...(excuse && { excuse }) };
     implied = {
       claim,
+      statement,
       property,
       coordinator,
       required: false,

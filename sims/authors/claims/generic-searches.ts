@@ -1,15 +1,18 @@
 /** The searches for the claims of a composite whose draft needs the generic engine. */
+
 import type { Draft } from '../../../model/composite/draft.ts';
 import { property } from '../../../properties/registry.ts';
 import { OPEN_SCENARIOS } from '../../generic-engine/scenario.ts';
 import { verifyingOpen } from '../../generic-engine/verification.ts';
-import { sampledFailure } from '../../model-checker/sampled-failure.ts';
+import { cutAt } from '../../run/run.ts';
+import { runTimeline } from '../../run/run-timeline.ts';
 import { sampling } from '../../run/sample.ts';
 import { OpenCompositeSystem, openComposite, scenariosFor } from '../../systems/composite/generic/system.ts';
 import { plainAct } from '../../systems/composite/model-checked/scene.ts';
 import type { ComparisonOptions, Pair } from '../compared-scenes.ts';
 import { telling } from '../compared-systems.ts';
 import type { Setup } from '../open-comparison.ts';
+import { sideBySide } from '../side-by-side.ts';
 import { BASELINE, CHANGED, type ClaimSearch, interruptibly, TOO_MANY_STATES } from './search.ts';
 
 const RUNS = 1_000;
@@ -18,7 +21,11 @@ const RUNS = 1_000;
 const withoutOwnProperties = (draft: Draft): Draft =>
   draft.open === undefined ? draft : { ...draft, open: { ...draft.open, properties: {} } };
 
-export function genericSearch(drafts: Pair<Draft>, { name, search }: Setup, options: ComparisonOptions): ClaimSearch {
+export function genericSearch(
+  drafts: Pair<Draft>,
+  { name, search }: Setup,
+  options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause'>,
+): ClaimSearch {
   const liveness = search.mode === 'ends';
   const limits = {
     mostStates: options.mostStates,
@@ -31,9 +38,11 @@ export function genericSearch(drafts: Pair<Draft>, { name, search }: Setup, opti
     const systemOf = (draft: Draft) => openComposite(withoutOwnProperties(draft), search, ids.map(property));
     const verified = await interruptibly(verifyingOpen(systemOf(drafts[side]), limits), options);
     const { failures, properties, bounded } = verified.result;
-    const other = drafts[side === CHANGED ? BASELINE : CHANGED];
     const violations = failures.flatMap(({ property: id, steps }) =>
-      telling(id, side, verified, systemOf(other)).map((told) => ({ steps, run: { ...told, setting: name } })),
+      telling(id, side, verified, [systemOf(drafts[BASELINE]), systemOf(drafts[CHANGED])]).map((told) => ({
+        steps,
+        run: { ...told, setting: name },
+      })),
     );
     const rest = ids.filter((id) => !failures.some((failure) => failure.property === id));
     /** The search ends at its first violation, so the other claims need another one. */
@@ -59,18 +68,18 @@ export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): Cl
   async run(side, ids) {
     const draft = drafts[side];
     const system = new OpenCompositeSystem(draft, options.allowed);
-    const { properties, judgement } = system;
+    const { properties } = system;
     const act = plainAct(options.children);
     const plan = { act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)), seed: '1' };
     const others = properties.map(({ id }) => id).filter((id) => !ids.includes(id));
     const { violated } = await interruptibly(sampling(system, [{ plan, runs: RUNS }], others), options);
-    const violations = [...violated].map(([id, found]) => {
-      const { summary } = sampledFailure({ ...draft, properties, judgement }, system, act, found);
-      const { steps, rule, clauses, scenario: setting, schedule } = summary;
-      return {
-        steps,
-        run: { property: id, rule, clauses, falls: side, setting, schedule, parting: { common: 0, instead: [] } },
-      };
+    const violations = [...violated].map(([id, { run, violation, length }]) => {
+      const { rule, clauses } = property(id);
+      const violating = { timeline: runTimeline(system, run, violation), trace: cutAt(run, violation) };
+      /** The choices of a run fit only the parties of its own draft. */
+      const shown = sideBySide(violating, { trace: [], ending: 'was not given this run' });
+      const setting = `seeded runs, ${run.scenario.name}`;
+      return { steps: length.steps, run: { property: id, rule, clauses, falls: side, setting, ...shown } };
     });
     return { violations, exercised: [] };
   },

@@ -49,12 +49,17 @@ export async function interruptibly<Result>(
 export const specialisedSearch = (
   sides: Pair<Compared>,
   setting: NamedSetting,
-  options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause'>,
+  options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause' | 'onTables'>,
 ): ClaimSearch => ({
   name: setting.name,
   checks: (property) => judgedIn(setting).some(({ id }) => id === property),
   async run(side, only) {
-    const slices = exploringScene(sides[side].draft, setting, { mostStates: options.mostStates, only, until: only });
+    const slices = exploringScene(
+      sides[side].draft,
+      setting,
+      { mostStates: options.mostStates, only, until: only },
+      side === CHANGED ? options.onTables : undefined,
+    );
     const { fallen, exercised, upTo } = await interruptibly(slices, options);
     return {
       violations: fallen.map((each) => ({ steps: each.way.length, run: tellingSchedule(each, side, sides, setting) })),

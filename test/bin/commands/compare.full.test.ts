@@ -27,8 +27,12 @@ describe('finality compare', () => {
     expect(schedules.find(({ property }) => property === 'I2w')).toMatchObject({
       falls: 1,
       setting: 'nothing goes wrong',
-      schedule: [{ text: 'child 1 answers PREPARED' }, { text: 'child 1 RELEASES (reports RELEASED)' }],
-      parting: { common: 1, instead: ['child 1 reads the log: EMPTY'] },
+      schedule: [
+        { text: 'child 1 answers PREPARED' },
+        { text: 'child 1: reservation timer expires' },
+        { text: 'child 1 RELEASES its reservation' },
+      ],
+      parting: { common: 2, instead: ['child 1 reads the log: EMPTY'] },
     });
     const kept = finality('report', 'latest', '--format', 'annotations');
     expect(kept.stdout, 'the worst harm first').toMatch(

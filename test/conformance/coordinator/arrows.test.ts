@@ -1,8 +1,8 @@
 /** In the diagram of a failed coordinator every call and every vote is an arrow between the right lanes. */
 import { expect, test } from 'vitest';
+import { mainEvents } from '../../../properties/results/timeline-steps.ts';
 import { layoutOf } from '../../../reports/html/figure/layout.ts';
 import { momentAfter } from '../../../reports/html/figure/moment.ts';
-import { mainEvents } from '../../../reports/html/figure/shown.ts';
 import { runConformance } from '../../../runs/library/conformance.ts';
 
 async function arrowsOf(mutant: string, id: string): Promise<readonly string[]> {

@@ -1,7 +1,7 @@
 /** The provider's lane is read from the messages of a real case, so that it notices if they change. */
 import { beforeAll, expect, test } from 'vitest';
 import type { Timeline } from '../../../../properties/results/timeline.ts';
-import { stepNumbers } from '../../../../reports/explanation/steps.ts';
+import { stepNumbers } from '../../../../properties/results/timeline-steps.ts';
 import { html } from '../../../../reports/html/markup.ts';
 import { providerTable, withProvider } from '../../../../reports/html/page/provider.ts';
 import { runConformance } from '../../../../runs/library/conformance.ts';

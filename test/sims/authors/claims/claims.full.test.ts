@@ -76,6 +76,8 @@ test('a run shows what each draft does about the same answer of the log', async 
   const setting = { name: 'calm', judgedBy: 'steps', act: plainAct(2), bounds: CALM } as const;
   const { violations } = await specialisedSearch(sides, setting, OPTIONS).run(CHANGED, ['T1']);
   const { schedule, parting } = violations[0]?.run ?? expect.unreachable();
-  expect(schedule[parting?.common ?? 0]?.text).toMatch(/writes ABORT: lost.* POSTS/);
-  expect(parting?.instead[0]).toMatch(/writes ABORT: lost.* RELEASES/);
+  const common = parting?.common ?? 0;
+  expect(schedule[common - 1]?.text).toContain('writes ABORT: lost');
+  expect(schedule[common]?.text).toContain('POSTS');
+  expect(parting?.instead[0]).toContain('RELEASES');
 });

@@ -1,0 +1,92 @@
+/** The transitions that a draft changes, in Markdown: a table, and for each machine a diagram of only the states concerned. */
+import type { TransitionChange } from '../../properties/results/result.ts';
+import { triggerText } from '../text/change-notes.ts';
+import { literal, markdownTable } from './markdown-text.ts';
+import { mermaidLabel } from './sequence-diagram.ts';
+
+/** A diagram with more arrows explains less than the table does. */
+const MAX_DRAWN = 16;
+const MAX_ROWS = 40;
+const LONGEST_LABEL = 60;
+const COLOURS = { new: '#1a7f37', former: '#cf222e' };
+
+const effectText = (to: string, actions: string): string =>
+  [actions, to === '' ? '' : `go to ${to}`].filter((part) => part !== '').join('; ');
+
+function rowOf(transition: TransitionChange): readonly string[] {
+  const { machine, change, from, to, actions, formerTo, formerActions } = transition;
+  const effect = effectText(to, actions);
+  const [before, now] = change === 'removed' ? [effect, ''] : [effectText(formerTo, formerActions), effect];
+  return [machine, from, triggerText(transition), change, before, now];
+}
+
+interface Arrow {
+  readonly from: string;
+  readonly to: string;
+  readonly label: string;
+  readonly age: keyof typeof COLOURS;
+}
+
+function arrowsOf(transition: TransitionChange): readonly Arrow[] {
+  const { change, from, to, formerTo } = transition;
+  const arrow = (target: string, word: string, age: Arrow['age']): Arrow => ({
+    from,
+    to: target,
+    label: `${word}: ${triggerText(transition)}`,
+    age,
+  });
+  const arrows =
+    change === 'redirected'
+      ? [arrow(formerTo, 'before', 'former'), arrow(to, 'now', 'new')]
+      : [arrow(to, change, change === 'removed' ? 'former' : 'new')];
+  return arrows.filter((each) => each.to !== '');
+}
+
+/** A transition without a target is written into the box of its state, as in UML. */
+function boxLines(state: string, transitions: readonly TransitionChange[]): readonly string[] {
+  const inside = transitions.filter((each) => each.from === state && each.to === '');
+  const lineOf = (each: TransitionChange): string =>
+    `${each.change === 'redirected' ? 'now' : each.change}: ${triggerText(each)}${each.actions === '' ? '' : ` / ${each.actions}`}`;
+  return [state, ...inside.map(lineOf)].map((line) => mermaidLabel(line, LONGEST_LABEL));
+}
+
+/** A flowchart, since the state diagrams of Mermaid cannot colour or dash an arrow. */
+function diagramOf(transitions: readonly TransitionChange[]): readonly string[] {
+  const arrows = transitions.flatMap(arrowsOf);
+  const states = [...new Set([...transitions.map(({ from }) => from), ...arrows.map(({ to }) => to)])];
+  const idOf = (state: string): string => `s${states.indexOf(state)}`;
+  return [
+    'flowchart LR',
+    ...states.map((state) => {
+      const [name, ...lines] = boxLines(state, transitions);
+      return `  ${idOf(state)}("${[`<b>${name}</b>`, ...lines].join('<br>')}")`;
+    }),
+    ...arrows.map(
+      ({ from, to, label, age }) =>
+        `  ${idOf(from)} ${age === 'former' ? '-.->' : '-->'}|"${mermaidLabel(label, LONGEST_LABEL)}"| ${idOf(to)}`,
+    ),
+    ...arrows.map(({ age }, index) => `  linkStyle ${index} stroke:${COLOURS[age]},stroke-width:2px`),
+  ];
+}
+
+/** Each block begins with an empty line. */
+export function changedTransitionsMarkdown(transitions: readonly TransitionChange[]): readonly string[] {
+  const machines = [...new Set(transitions.slice(0, MAX_ROWS).map(({ machine }) => machine))];
+  const diagrams = machines.flatMap((machine) => {
+    const own = transitions.filter((each) => each.machine === machine && each.trigger !== 'context');
+    if (own.length === 0) return [];
+    if (own.length > MAX_DRAWN) return ['', `The ${literal(machine)} has too many changes for a diagram.`];
+    return [
+      '',
+      `The states of the ${literal(machine)} that the change touches:`,
+      '',
+      '```mermaid',
+      ...diagramOf(own),
+      '```',
+    ];
+  });
+  return [
+    ...markdownTable(['machine', 'state', 'on', 'change', 'before', 'now'], transitions.map(rowOf), MAX_ROWS),
+    ...diagrams,
+  ];
+}

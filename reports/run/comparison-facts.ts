@@ -1,0 +1,64 @@
+/**
+ * What the record of a comparison says of the change and the claims. A record has only checks and facts, so each row of a table is
+ * one fact, whose value has the row's cells.
+ */
+import type { ComparisonResult, TransitionChange } from '../../properties/results/result.ts';
+import { truncated } from '../characters.ts';
+import { baselineNote, neverTakenText, repairsText } from '../text/change-notes.ts';
+import type { Named } from './record.ts';
+
+const TABLES = ['changed rule', 'changed transition', 'claim', 'note', 'affected clause'] as const;
+type Table = (typeof TABLES)[number];
+
+const SEPARATOR = ' ¦ ';
+const LONGEST_CELL = 2_000;
+const TRANSITION_CELLS = [
+  'machine',
+  'change',
+  'from',
+  'trigger',
+  'guard',
+  'to',
+  'actions',
+  'formerTo',
+  'formerActions',
+] as const;
+
+const row = (name: Table, ...cells: readonly string[]): Named => ({
+  name,
+  value: cells.map((cell) => truncated(cell, LONGEST_CELL).replaceAll(SEPARATOR.trim(), '|')).join(SEPARATOR),
+});
+
+export function comparisonFacts(result: ComparisonResult): readonly Named[] {
+  const { changedRules = [], transitions = [], claims = [], neverTaken = [], repairs, affectedClauses = [] } = result;
+  const baseline = baselineNote(result);
+  return [
+    ...changedRules.map(({ name, about, formerValue, value }) => row('changed rule', name, about, formerValue, value)),
+    ...transitions.map((transition) => row('changed transition', ...TRANSITION_CELLS.map((cell) => transition[cell]))),
+    ...claims.map(({ claim, property, statement = '', verdict, detail, run, inBaseline, excuse }) => {
+      const remarks = [
+        run === undefined ? detail : `found in the search "${detail}"`,
+        ...(inBaseline === true ? ['the baseline breaks it too'] : []),
+        ...(verdict === 'broken' && excuse !== undefined ? [excuse] : []),
+      ];
+      return row('claim', claim, property, statement, verdict, remarks.join('; '));
+    }),
+    ...neverTaken.map((transition) => row('note', 'Not taken', neverTakenText(transition))),
+    ...(repairs === undefined ? [] : [row('note', 'Repairs', repairsText(repairs))]),
+    ...(baseline === undefined ? [] : [row('note', 'Baseline', `${baseline.text} ${baseline.command ?? ''}`)]),
+    ...affectedClauses.map(({ clause, statement, because, related }) =>
+      row('affected clause', clause, statement, because.join(', '), related.join(', ')),
+    ),
+  ];
+}
+
+export const isComparisonRow = ({ name }: Named): boolean => TABLES.some((table) => table === name);
+
+export const rowsOf = (facts: readonly Named[], table: Table): readonly (readonly string[])[] =>
+  facts.filter(({ name }) => name === table).map(({ value }) => String(value).split(SEPARATOR));
+
+export const transitionsIn = (facts: readonly Named[]): readonly TransitionChange[] =>
+  rowsOf(facts, 'changed transition').map(
+    (cells) =>
+      Object.fromEntries(TRANSITION_CELLS.map((name, index) => [name, cells[index] ?? ''])) as TransitionChange,
+  );

@@ -1,0 +1,82 @@
+/** What one draft changes in another: its transitions, and its rules and switches. */
+
+import type { Draft } from '../../../model/composite/draft.ts';
+import { BUILT, builtInMachine, CHARTS, type ChartName, kindOfChart } from '../../../model/composite/machines.ts';
+import { RULES } from '../../../model/composite/rules.ts';
+import { SWITCH_NAMES, SWITCHES } from '../../../model/composite/switches.ts';
+import type { Family, FamilyDraft } from '../../../model/family/family.ts';
+import { type OutlinedTransition, type Outlines, outlineOf, wholeOutline } from '../../../model/machine/outline.ts';
+import { outlineChanges } from '../../../model/machine/outline-changes.ts';
+import { ambiguity } from '../../../model/registry/index.ts';
+import type { RuleTable } from '../../../model/rule.ts';
+import type { ChangedRule } from '../../../properties/results/result.ts';
+import type { Pair } from '../../../sims/authors/compared-scenes.ts';
+import type { DraftChange } from '../../../sims/authors/comparison.ts';
+import { needsGenericEngine } from '../../../sims/authors/composite-settings.ts';
+import { FILE_DETAILS } from './file-details.ts';
+
+const editedIn = (draft: object): Outlines => FILE_DETAILS.get(draft)?.outlines ?? {};
+
+function changedRules(
+  table: RuleTable,
+  [before, now]: Pair<Pick<FamilyDraft, 'rules' | 'switches'>>,
+): readonly ChangedRule[] {
+  const switches = SWITCH_NAMES.map((name) => {
+    const { about, ambiguity: id } = SWITCHES[name];
+    return {
+      name,
+      about,
+      clauses: ambiguity(id)?.clauses ?? [],
+      formerValue: before.switches[name] ?? '',
+      value: now.switches[name] ?? '',
+    };
+  });
+  const rules = Object.entries(table).flatMap(([name, rule]) => {
+    const followsItsSwitch =
+      'switch' in rule && [before, now].every((each) => each.rules[name] === each.switches[rule.switch.name]);
+    if (followsItsSwitch) return [];
+    const clauses = 'switch' in rule ? (ambiguity(rule.switch.ambiguity)?.clauses ?? []) : rule.clauses;
+    return [{ name, about: rule.about, clauses, formerValue: before.rules[name] ?? '', value: now.rules[name] ?? '' }];
+  });
+  return [...switches, ...rules].filter(({ formerValue, value }) => formerValue !== value);
+}
+
+/** A first or last child without a chart of its own has that of all children. */
+function outlineOfChart(draft: Draft, chart: ChartName, hasTables: boolean): readonly OutlinedTransition[] {
+  const kind = kindOfChart(chart);
+  if (hasTables) return editedIn(draft)[chart] ?? editedIn(draft)[kind] ?? outlineOf(builtInMachine(draft, kind));
+  const { machine } = draft.open?.charts[chart] ?? draft.open?.charts[kind] ?? builtInMachine(draft, kind);
+  return wholeOutline(machine, BUILT[kind](draft.rules).machine);
+}
+
+export function compositeChange(drafts: Pair<Draft>): DraftChange {
+  const [before, now] = drafts;
+  const mayDiffer = (chart: ChartName): boolean => {
+    const kind = kindOfChart(chart);
+    const isEdited = drafts.some((draft) => chart in { ...editedIn(draft), ...draft.open?.charts });
+    return isEdited || (chart === kind && builtInMachine(before, kind) !== builtInMachine(now, kind));
+  };
+  const outlinesOf = (draft: Draft): Outlines =>
+    Object.fromEntries([
+      ...CHARTS.filter(mayDiffer).map((chart) => [chart, outlineOfChart(draft, chart, !needsGenericEngine(drafts))]),
+      ...Object.entries(draft.open?.roles ?? {}).map(([role, { machine }]) => [role, wholeOutline(machine)]),
+    ]);
+  return { transitions: outlineChanges(outlinesOf(before), outlinesOf(now)), rules: changedRules(RULES, drafts) };
+}
+
+/** `acts`: the tasks or workflows for which both drafts were read. */
+export function familyChange(family: Family, drafts: Pair<FamilyDraft>, acts: readonly unknown[]): DraftChange {
+  const rules = changedRules(family.rules, drafts);
+  const mayDiffer = (machine: string): boolean =>
+    rules.length > 0 || drafts.some((draft) => machine in editedIn(draft) || draft.omission !== undefined);
+  const outlinesOf = (draft: FamilyDraft): Outlines =>
+    Object.fromEntries(
+      Object.keys(family.parties)
+        .filter(mayDiffer)
+        .map((machine) => [
+          machine,
+          editedIn(draft)[machine] ?? acts.flatMap((act) => outlineOf(family.given(draft, act, machine))),
+        ]),
+    );
+  return { transitions: outlineChanges(outlinesOf(drafts[0]), outlinesOf(drafts[1])), rules };
+}

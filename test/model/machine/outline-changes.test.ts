@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { type AnyStateMachine, createMachine } from 'xstate';
+import { wholeOutline } from '../../../model/machine/outline.ts';
+import { outlineChanges } from '../../../model/machine/outline-changes.ts';
+
+const EARLY = { guard: 'early', target: 'posted' };
+const LATE = { guard: 'late', target: 'released' };
+const chartWith = (on: object): AnyStateMachine =>
+  createMachine({ initial: 'waiting', states: { waiting: { on }, posted: {}, released: {} } } as never);
+const BEFORE = chartWith({ TICK: [EARLY, LATE] });
+
+const changesOf = (machine: AnyStateMachine) =>
+  outlineChanges({ child: wholeOutline(BEFORE) }, { child: wholeOutline(machine, BEFORE) });
+
+test.each<[string, object, readonly object[]]>([
+  ['nothing', { TICK: [EARLY, LATE] }, []],
+  ['a new handler', { TICK: [EARLY, LATE], STOP: 'released' }, [{ change: 'added', trigger: 'STOP', to: 'released' }]],
+  ['a missing branch', { TICK: [LATE] }, [{ change: 'removed', guard: 'early', to: 'posted' }]],
+  [
+    'another target',
+    { TICK: [EARLY, { ...LATE, target: 'posted' }] },
+    [{ change: 'redirected', formerTo: 'released', to: 'posted' }],
+  ],
+  [
+    'another action',
+    { TICK: [EARLY, { ...LATE, actions: 'alert' }] },
+    [{ change: 'changed', formerActions: '', actions: 'alert' }],
+  ],
+  ['another order', { TICK: [LATE, EARLY] }, [{ change: 'reordered' }, { change: 'reordered' }]],
+])('%s', (_, handlers, expected) => {
+  expect(changesOf(chartWith(handlers))).toMatchObject(expected);
+});
+
+test('a named guard with another implementation is a change, although the chart is the same', () => {
+  expect(changesOf(BEFORE.provide({ guards: { late: () => true } }))).toMatchObject([
+    { change: 'added', guard: 'late (true)' },
+    { change: 'removed', guard: 'late' },
+  ]);
+});
