@@ -103,6 +103,7 @@ function measure({ what, options }: Row): Measured {
     import.meta.resolve('tsx'),
     command,
     'verify',
+    '--no-proofs',
     ...options.split(' ').filter((each) => each !== ''),
     '--json',
   ];
@@ -177,7 +178,7 @@ const page = [
     '',
     note,
     '',
-    '| | states | edges | that change something | depth | s | MiB | | `finality verify` |',
+    '| | states | edges | that change something | depth | s | MiB | | `finality verify --no-proofs` |',
     '| --- | --- | --- | --- | --- | --- | --- | --- | --- |',
     ...rows.map(tableRow),
   ]),

@@ -45,6 +45,7 @@ export const tellingScheduleSchema = z.object({
   setting: z.string(),
   composite: z.string().optional().describe('If the run has several composites: the one whose steps are shown.'),
   schedule: z.array(scheduleStepSchema).describe('The steps as a report prints them. The last one is the violation.'),
+  marked: z.array(z.int()).optional().describe('The indexes of the steps that show the violation together.'),
   parting: z
     .object({ common: z.int(), instead: z.array(z.string()) })
     .nullable()

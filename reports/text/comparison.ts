@@ -6,7 +6,6 @@ import type {
   ComparisonResult,
   TellingSchedule,
 } from '../../properties/results/result.ts';
-import { timelineSteps } from '../../properties/results/timeline-steps.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import { isLostToLies, settingText } from '../draft-checks.ts';
 import { type Paint, verdictText } from '../paint.ts';
@@ -185,16 +184,10 @@ export function otherColumn(steps: number, parting: TellingSchedule['parting']):
 /** The steps that show the violation are marked, as in the report of `sim`. */
 export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], paint: Paint): readonly string[] {
   const [run] = group;
-  const { falls, schedule, parting, timeline } = run;
+  const { falls, schedule, parting, marked = [] } = run;
   const breaking = oneLine(drafts[falls]);
   const other = oneLine(drafts[falls === 0 ? 1 : 0]);
-  const marks =
-    timeline === undefined || timeline.goesOn === true ? [] : timelineSteps(timeline).map(({ isMarked }) => isMarked);
-  const steps = schedule.map(({ text }, index) => ({
-    number: index + 1,
-    text,
-    isMarked: marks[index] ?? index === schedule.length - 1,
-  }));
+  const steps = schedule.map(({ text }, index) => ({ number: index + 1, text, isMarked: marked.includes(index) }));
   const titles = group.map(
     ({ property, rule }) =>
       `${paint.bold(paint.red(`${breaking} violates ${oneLine(property)}.`))} The rule: ${oneLine(rule)}`,

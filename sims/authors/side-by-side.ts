@@ -1,11 +1,13 @@
 /** The run that shows a difference of two drafts, whichever engine has found it. Its steps are those that `sim` prints. */
+
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import type { Observation } from '../../model/observation.ts';
 import { judgementFor } from '../../properties/property.ts';
-import type { ScheduleStep, TellingSchedule } from '../../properties/results/result.ts';
+import type { TellingSchedule } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
-import { timelineSteps } from '../../properties/results/timeline-steps.ts';
+import { type Step, timelineSteps } from '../../properties/results/timeline-steps.ts';
 import { violationTimeline } from '../../properties/timeline.ts';
+import { withFoldedRepeats } from './folded-repeats.ts';
 
 interface Violating {
   readonly timeline: Timeline;
@@ -37,32 +39,48 @@ function stepsFrom(first: number, trace: readonly Observation[]): readonly strin
     const causeAt = trace.findIndex((each) => each.seq === cause);
     return { ...observation, seq, ...(causeAt >= 0 && { cause: causeAt }) } as Observation;
   });
-  return timelineSteps(violationTimeline(renumbered, WITHOUT_VERDICTS))
-    .filter(({ events }) => events.some((seq) => seq >= first))
-    .map(({ text }) => text);
+  const steps = timelineSteps(violationTimeline(renumbered, WITHOUT_VERDICTS));
+  return folded(steps.filter(({ events }) => events.some((seq) => seq >= first))).map(({ text }) => text);
+}
+
+type Line = Pick<Step, 'text' | 'from' | 'to' | 'isMarked'>;
+
+const remark = (text: string): Line => ({ text, from: 'engine', to: null, isMarked: false });
+const folded = (lines: readonly Line[]): readonly Line[] => withFoldedRepeats(lines, remark);
+
+/** The event at which the drafts part is a step, even if a run would leave it out otherwise, as it does an alert. */
+function showing(seq: number, timeline: Timeline): Timeline {
+  const events = timeline.events.map((event) => {
+    const { isDetail: _, ...step } = event;
+    return event.seq === seq ? step : event;
+  });
+  return { ...timeline, events };
 }
 
 export function sideBySide(
   { timeline, trace, endless = [] }: Violating,
   other: Replayed,
-): Pick<TellingSchedule, 'schedule' | 'parting' | 'timeline' | 'composite'> {
+): Pick<TellingSchedule, 'schedule' | 'marked' | 'parting' | 'timeline' | 'composite'> {
   const composite = trace.at(-1)?.composite ?? '';
   const here = trace.filter((each) => each.composite === composite);
   const there = other.trace.filter((each) => each.composite === composite);
   const firstDifference = here.findIndex((each, index) => contentOf(each) !== contentOf(there[index]));
   const sharedEvents = firstDifference < 0 ? here.length : firstDifference;
   const firstOwnSeq = here[sharedEvents]?.seq ?? Number.POSITIVE_INFINITY;
-  const steps = timelineSteps(timeline);
-  const schedule: readonly ScheduleStep[] = [
-    ...steps.map(({ text, from, to }) => ({ text, from, to })),
-    ...endless.map((text) => ({ text, from: 'engine', to: null })),
-  ];
-  const common = steps.filter(({ events }) => events.every((seq) => seq < firstOwnSeq)).length;
+  const shown = showing(firstOwnSeq, timeline);
+  const steps = timelineSteps(shown);
+  const sharedSteps = steps.filter(({ events }) => events.every((seq) => seq < firstOwnSeq)).length;
+  const leading = [...steps, ...endless.map(remark)];
+  const violation = leading.splice(-1);
+  const shared = folded(leading.slice(0, sharedSteps));
+  const lines = [...shared, ...folded(leading.slice(sharedSteps)), ...violation];
+  const showsViolation = (line: Line): boolean => violation.includes(line) || (line.isMarked && endless.length === 0);
   const instead = [...stepsFrom(sharedEvents, there), ...(other.ending === undefined ? [] : [other.ending])];
   return {
-    schedule,
-    parting: common === schedule.length ? null : { common, instead },
-    timeline: endless.length === 0 ? timeline : { ...timeline, goesOn: true },
+    schedule: lines.map(({ text, from, to }) => ({ text, from, to })),
+    marked: lines.flatMap((line, index) => (showsViolation(line) ? [index] : [])),
+    parting: sharedSteps > leading.length ? null : { common: shared.length, instead },
+    timeline: endless.length === 0 ? shown : { ...shown, goesOn: true },
     ...(here.length < trace.length && { composite }),
   };
 }
