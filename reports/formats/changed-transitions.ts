@@ -13,9 +13,13 @@ const COLOURS = { new: '#1a7f37', former: '#cf222e' };
 const effectText = (to: string, actions: string): string =>
   [actions, to === '' ? '' : `go to ${to}`].filter((part) => part !== '').join('; ');
 
+/** An edit often appends one action to a long list. */
+const newActions = ({ actions, formerActions }: TransitionChange): string =>
+  actions.startsWith(`${formerActions}, `) ? `as before, and then ${actions.slice(formerActions.length + 2)}` : actions;
+
 function rowOf(transition: TransitionChange): readonly string[] {
-  const { machine, change, from, to, actions, formerTo, formerActions } = transition;
-  const effect = effectText(to, actions);
+  const { machine, change, from, to, formerTo, formerActions } = transition;
+  const effect = effectText(to, newActions(transition));
   const [before, now] = change === 'removed' ? [effect, ''] : [effectText(formerTo, formerActions), effect];
   return [machine, from, triggerText(transition), change, before, now];
 }
@@ -46,7 +50,7 @@ function arrowsOf(transition: TransitionChange): readonly Arrow[] {
 function boxLines(state: string, transitions: readonly TransitionChange[]): readonly string[] {
   const inside = transitions.filter((each) => each.from === state && each.to === '');
   const lineOf = (each: TransitionChange): string =>
-    `${each.change === 'redirected' ? 'now' : each.change}: ${triggerText(each)}${each.actions === '' ? '' : ` / ${each.actions}`}`;
+    `${each.change === 'redirected' ? 'now' : each.change}: ${triggerText(each)}${each.actions === '' ? '' : ` / ${newActions(each)}`}`;
   return [state, ...inside.map(lineOf)].map((line) => mermaidLabel(line, LONGEST_LABEL));
 }
 
