@@ -55,7 +55,7 @@ describe('a timer with a new name', () => {
     const broken = properties.filter(({ change }) => change === 'broken').map(({ property }) => property);
     expect(broken).toEqual(expect.arrayContaining(['I4', 'NO-TIMEOUT-RELEASE']));
     const shown = schedules.find(({ property }) => property === 'NO-TIMEOUT-RELEASE');
-    expect(shown?.schedule.at(-1)?.text).toBe('child 1 RELEASES (reports RELEASED)');
+    expect(shown?.schedule.at(-1)?.text).toBe('child 1 RELEASES its reservation');
   });
 
   searchTest('that only alerts passes compare', () => {

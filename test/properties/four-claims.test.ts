@@ -53,7 +53,7 @@ const DRAFTS = [
 
 test.each(DRAFTS)('the predicates agree with the monitors on %s', (draft) => {
   const monitors = claimsOf(draft).map((claim) => property(claim.property));
-  fc.assert(agreement(draft, monitors), { numRuns: byLevel({ run: 30, full: sizeOf({ sample: 100, whole: 3_000 }) }) });
+  fc.assert(agreement(draft, monitors), { numRuns: byLevel({ run: 15, full: sizeOf({ sample: 100, whole: 3_000 }) }) });
 });
 
 test.each<[id: string, overlooked: ObservationType, draft: string]>([

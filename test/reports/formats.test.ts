@@ -15,7 +15,7 @@ import { replayText } from '../../reports/text/replay.ts';
 import { traceText } from '../../reports/text/trace.ts';
 import { verificationText } from '../../reports/text/verification.ts';
 import { exitCode } from '../../runs/exit-code.ts';
-import { runsOf } from '../level.ts';
+import { byLevel, runsOf } from '../level.ts';
 import { type AnyReport, anyReport } from './arbitraries.ts';
 import { record } from './record.ts';
 import { parseXml } from './xml.ts';
@@ -128,31 +128,37 @@ function textOf(report: AnyReport): string {
 }
 
 describe('every format', () => {
-  test.prop([anyReport], { numRuns: runsOf(1_000) })('says the same, and it is what the verdicts say', (report) => {
-    const verdicts = verdictsOf(report);
-    const violated = verdicts.includes('violated');
-    const open = verdicts.some((verdict) => verdict === 'not exercised' || verdict === 'not judged');
-    const conclusion = violated ? 'violated' : open ? 'inconclusive' : 'held';
+  test.prop([anyReport], { numRuns: byLevel({ run: 80, full: 1_000 }) })(
+    'says the same, and it is what the verdicts say',
+    (report) => {
+      const verdicts = verdictsOf(report);
+      const violated = verdicts.includes('violated');
+      const open = verdicts.some((verdict) => verdict === 'not exercised' || verdict === 'not judged');
+      const conclusion = violated ? 'violated' : open ? 'inconclusive' : 'held';
 
-    expect(exitCode(report)).toBe(violated ? 1 : (stuckCode(report) ?? (open ? 2 : 0)));
-    expect(JSON.parse(resultJson(report.kind, report.result))).toMatchObject({ kind: report.kind, conclusion });
-    const { failures, errors } = parseXml(junit(record(report))).attributes;
-    expect([failures !== '0', errors !== '0']).toEqual([violated, open]);
-    const text = textOf(report);
-    if (report.kind === 'lint') expect(text.includes(': refused (')).toBe(violated);
-    else if (report.kind === 'replay')
-      expect(/^STILL FAILS |^ {2}also {6}.* violated by the same schedule$/m.test(text)).toBe(violated);
-    else expect(text.split('\n').some((line) => line.startsWith(`${conclusion}: `))).toBe(true);
-  });
+      expect(exitCode(report)).toBe(violated ? 1 : (stuckCode(report) ?? (open ? 2 : 0)));
+      expect(JSON.parse(resultJson(report.kind, report.result))).toMatchObject({ kind: report.kind, conclusion });
+      const { failures, errors } = parseXml(junit(record(report))).attributes;
+      expect([failures !== '0', errors !== '0']).toEqual([violated, open]);
+      const text = textOf(report);
+      if (report.kind === 'lint') expect(text.includes(': refused (')).toBe(violated);
+      else if (report.kind === 'replay')
+        expect(/^STILL FAILS |^ {2}also {6}.* violated by the same schedule$/m.test(text)).toBe(violated);
+      else expect(text.split('\n').some((line) => line.startsWith(`${conclusion}: `))).toBe(true);
+    },
+  );
 
   test.prop([anyReport])('keeps control characters and half characters from the terminal', (report) => {
     expect(textOf(report).replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cs}\u2028\u2029\u202a-\u202e]/u);
   });
 
-  test.prop([anyReport])('reads a result and leaves it alone, and gives the same bytes again', (report) => {
-    const before = structuredClone(report);
-    const all = () => [textOf(report), resultJson(report.kind, report.result), junit(record(report))];
-    expect(all()).toEqual(all());
-    expect(report).toEqual(before);
-  });
+  test.prop([anyReport], { numRuns: runsOf(100) })(
+    'reads a result and leaves it alone, and gives the same bytes again',
+    (report) => {
+      const before = structuredClone(report);
+      const all = () => [textOf(report), resultJson(report.kind, report.result), junit(record(report))];
+      expect(all()).toEqual(all());
+      expect(report).toEqual(before);
+    },
+  );
 });

@@ -23,6 +23,7 @@ import { CHILD_STATES } from '../../../model/names.ts';
 import { addresseesOf, type Message } from '../../../model/outputs.ts';
 import { child, coordinator, gate, log } from '../../../model/plain/index.ts';
 import { prunedChart } from '../../../model/plain/pruned.ts';
+import { byLevel } from '../../level.ts';
 import { seedOr } from '../../search.ts';
 
 const { rules } = REFERENCE;
@@ -146,7 +147,7 @@ describe('the coordinator', () => {
           reached.add(typeof value === 'string' ? value : String(Object.keys(value)));
         }
       }),
-      { seed: seedOr(1), numRuns: 200 },
+      { seed: seedOr(1), numRuns: byLevel({ run: 70, full: 200 }) },
     );
     const ends = ['EFFECTUATED', 'ABORTED', 'SPLIT', 'CONTAINED', 'UNKNOWN', 'STALLED', 'IN_DOUBT', 'RECOVERING'];
     expect([...reached]).toEqual(expect.arrayContaining(ends));

@@ -4,6 +4,7 @@ import { assign, createMachine, initialTransition, transition } from 'xstate';
 import { always } from '../../../index.ts';
 import type { World } from '../../../model/system/model.ts';
 import { assignedBy } from '../../../model/system/short-cut.ts';
+import { runsOf } from '../../level.ts';
 import { isIn, verdictsOf } from '../../sims/generic-engine/fixture.ts';
 
 type Given = { context: { n: number; m: number }; event: { by: number } };
@@ -30,21 +31,27 @@ const configOf = ({ branches, leavesFrom }: typeof state extends fc.Arbitrary<in
   }),
 });
 
-law.prop([state, state, fc.nat(3)], { numRuns: 200 })('where it answers, XState does the same', (outer, inner, by) => {
-  const machine = createMachine({
-    context: { n: 1, m: 0 },
-    initial: 'outer',
-    states: { outer: { ...configOf(outer), initial: 'inner', states: { inner: configOf(inner) } }, end: { id: 'end' } },
-  } as never);
-  const [before] = initialTransition(machine);
-  const event = { type: 'ADD', by };
-  const assigned = assignedBy(before, event, new Set());
-  fc.pre(assigned !== undefined);
-  const [after] = transition(machine, before, event);
-  expect(after.value).toEqual(before.value);
-  expect(after.context).toEqual({ ...before.context, ...assigned });
-  expect(after === before).toBe(assigned === null);
-});
+law.prop([state, state, fc.nat(3)], { numRuns: runsOf(200) })(
+  'where it answers, XState does the same',
+  (outer, inner, by) => {
+    const machine = createMachine({
+      context: { n: 1, m: 0 },
+      initial: 'outer',
+      states: {
+        outer: { ...configOf(outer), initial: 'inner', states: { inner: configOf(inner) } },
+        end: { id: 'end' },
+      },
+    } as never);
+    const [before] = initialTransition(machine);
+    const event = { type: 'ADD', by };
+    const assigned = assignedBy(before, event, new Set());
+    fc.pre(assigned !== undefined);
+    const [after] = transition(machine, before, event);
+    expect(after.value).toEqual(before.value);
+    expect(after.context).toEqual({ ...before.context, ...assigned });
+    expect(after === before).toBe(assigned === null);
+  },
+);
 
 const firstOf = (ids: Set<string>) => [...ids][0];
 const picks = ({ context }: { context: { ids: Set<string> } }) => firstOf(context.ids) === 'b';

@@ -1,10 +1,12 @@
 /** A trace is read whole and in order or not at all; whoever wrote it may mean harm. */
+
 import { fc, test as law } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { LIMITS } from '../../../model/input.ts';
 import { LineSplitter } from '../../../sims/trace-checker/line-splitter.ts';
 import { TraceCheck } from '../../../sims/trace-checker/trace-check.ts';
 import { OBSERVATION_TYPES } from '../../../sims/trace-checker/trace-reader.ts';
+import { runsOf } from '../../level.ts';
 import { allPrepared, quiet, readsAndPosts, traceBytes, writes } from '../../properties/field-words.ts';
 import { accepted, bytesOf, checked, crash, fileOf, HEADER, problemIn } from './words.ts';
 
@@ -202,7 +204,7 @@ describe('however much comes', () => {
     expect(check.end('trace')).toEqual(refusal);
   });
 
-  law.prop([fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 60 })])(
+  law.prop([fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 60 })], { numRuns: runsOf(100) })(
     'it does not matter where the chunks are cut, nor what becomes of their buffers',
     (sizes) => {
       const check = new TraceCheck();

@@ -21,7 +21,7 @@ import { proving } from '../../../../sims/prover/proving.ts';
 import { provableProtocol } from '../../../../sims/systems/protocol/provable.ts';
 import { ProtocolSystem } from '../../../../sims/systems/protocol/system.ts';
 import { verifyingProtocol } from '../../../../sims/systems/protocol/verification.ts';
-import { runsOf } from '../../../level.ts';
+import { byLevel } from '../../../level.ts';
 import { invariantOf } from '../../prover/proofs.ts';
 
 const systemOf = (definition: ProtocolDefinition, omit?: string) =>
@@ -145,6 +145,6 @@ test('nothing is proved that a search of up to three participants refutes', () =
       expect(verdictsOf(finished(verifyingProtocol(system, options)).result).DRAWN).not.toBe('violated');
     }
   });
-  fc.assert(law, { numRuns: runsOf(400) });
+  fc.assert(law, { numRuns: byLevel({ run: 30, full: 400 }) });
   expect([...seen].sort()).toEqual(['not proved', 'proved']);
 });

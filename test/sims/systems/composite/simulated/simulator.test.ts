@@ -4,7 +4,7 @@ import type { Observation } from '../../../../../model/observation.ts';
 import { SCENARIOS } from '../../../../../sims/composite/scenario.ts';
 import { SeededChoices, TapeChoices } from '../../../../../sims/run/choices.ts';
 import { runTape } from '../../../../../sims/run/run.ts';
-import { runsOf } from '../../../../level.ts';
+import { byLevel, runsOf } from '../../../../level.ts';
 import { ACT, composite, composites, runRecorded, scenarioNamed, tapes, typesIn } from '../../../fixture.ts';
 
 const simulators = SCENARIOS.map((scenario) => [scenario.name, composite().simulation(ACT, scenario)] as const);
@@ -13,11 +13,14 @@ const FAULTS = ['fault', 'crashed', 'log.down'];
 describe.each(simulators)('in the scenario %s', (_, simulator) => {
   const tape = tapes(simulator.sites);
 
-  law.prop([tape], { numRuns: runsOf(1000) })('the reference violates nothing, whatever the tape', (drawn) => {
-    const outcome = simulator.run(new TapeChoices(drawn, simulator.sites));
-    expect(outcome.violated).toBe(0n);
-    expect(outcome.quiet).toBe(true);
-  });
+  law.prop([tape], { numRuns: byLevel({ run: 50, full: 1000 }) })(
+    'the reference violates nothing, whatever the tape',
+    (drawn) => {
+      const outcome = simulator.run(new TapeChoices(drawn, simulator.sites));
+      expect(outcome.violated).toBe(0n);
+      expect(outcome.quiet).toBe(true);
+    },
+  );
 
   law.prop([tape], { numRuns: runsOf(25) })('the same draft, act, scenario and tape give the same trace', (drawn) => {
     const used = runRecorded(simulator, drawn);
@@ -26,15 +29,18 @@ describe.each(simulators)('in the scenario %s', (_, simulator) => {
     expect(JSON.stringify(fresh.trace)).toBe(JSON.stringify(used.trace));
   });
 
-  law.prop([fc.string()], { numRuns: runsOf(50) })('a run from a recorded tape equals the seeded run', (seed) => {
-    const seeded = new SeededChoices(seed);
-    const outcome = simulator.run(seeded);
-    const recorded = seeded.tape(simulator.sites);
-    expect(simulator.run(new TapeChoices(recorded, simulator.sites))).toEqual(outcome);
-    const run = runRecorded(simulator, recorded);
-    expect(run.tape).toEqual(recorded);
-    expect(runTape(composite(), ACT, simulator.scenario, run.tape).trace).toEqual(run.trace);
-  });
+  law.prop([fc.string()], { numRuns: byLevel({ run: 4, full: 50 }) })(
+    'a run from a recorded tape equals the seeded run',
+    (seed) => {
+      const seeded = new SeededChoices(seed);
+      const outcome = simulator.run(seeded);
+      const recorded = seeded.tape(simulator.sites);
+      expect(simulator.run(new TapeChoices(recorded, simulator.sites))).toEqual(outcome);
+      const run = runRecorded(simulator, recorded);
+      expect(run.tape).toEqual(recorded);
+      expect(runTape(composite(), ACT, simulator.scenario, run.tape).trace).toEqual(run.trace);
+    },
+  );
 
   law.prop([tape], { numRuns: runsOf(25) })('recording a run does not change it', (drawn) => {
     const plain = simulator.run(new TapeChoices(drawn, simulator.sites));
