@@ -64,23 +64,26 @@ export function room(path: string): string {
   return path === 'index.ts' ? 'index' : (path.split('/')[0] ?? '');
 }
 
-/** The search for cycles comes by each file hundreds of times. */
-const TARGETS = new WeakMap<Source, readonly string[]>();
+type ImportGraph = ReadonlyMap<string, readonly string[]>;
+const GRAPHS = new WeakMap<readonly Source[], ImportGraph>();
 
-function targetsOf(source: Source): readonly string[] {
-  const targets = TARGETS.get(source) ?? imports(source).flatMap((each) => target(source, each) ?? []);
-  TARGETS.set(source, targets);
-  return targets;
+/** The imports of the files that lead to a cycle. A file that imports none of the remaining files is dropped, until no such file is left. */
+function cyclicPartOf(all: readonly Source[]): ImportGraph {
+  const graph = new Map(
+    all.map((source) => [source.path, imports(source).flatMap((each) => target(source, each) ?? [])]),
+  );
+  for (let sizeBefore = -1; sizeBefore !== graph.size; ) {
+    sizeBefore = graph.size;
+    for (const [path, targets] of graph) if (!targets.some((to) => graph.has(to))) graph.delete(path);
+  }
+  return graph;
 }
 
-/** A shortest way from a file back to itself over value and type imports, if there is one. */
+/** A shortest way from one of the files back to itself over value and type imports, if there is one. */
 export function cycleThrough(source: Source, all: readonly Source[]): readonly string[] | undefined {
-  const byPath = new Map(all.map((each) => [each.path, each]));
-  byPath.set(source.path, source);
-  const next = (path: string): readonly string[] => {
-    const from = byPath.get(path);
-    return from === undefined ? [] : targetsOf(from);
-  };
+  const graph = GRAPHS.get(all) ?? cyclicPartOf(all);
+  GRAPHS.set(all, graph);
+  const next = (path: string): readonly string[] => graph.get(path) ?? [];
   const cameFrom = new Map<string, string>();
   const queue = [source.path];
   for (let path = queue.shift(); path !== undefined; path = queue.shift()) {

@@ -50,6 +50,8 @@ const BANNED = [
   /\bMath\.(pow|exp|expm1|log|log2|log10|log1p|sin|cos|tan)\b/,
 ];
 
+const bannedCallsIn = (source: string): readonly string[] => BANNED.flatMap((call) => source.match(call)?.[0] ?? []);
+
 const CLAUSE_LIKE = /\b(?:CEF|GATE|SAGA)-(?:[A-Z]+-)?[A-Z]?\d{1,2}\b/g;
 
 interface Rule {
@@ -238,7 +240,7 @@ const RULES: readonly Rule[] = [
     offences: ({ path, text }) =>
       /^(runs|bin|test|scripts|bench)\//.test(path) || path === WALL_CLOCK || path === AMBIENT_WATCH
         ? []
-        : BANNED.flatMap((call) => code(text).match(call)?.[0] ?? []),
+        : bannedCallsIn(code(text)),
     offenders: [
       file('sims/a.ts', 'const x = Math.random();'),
       file('sims/a.ts', 'const x = Date.now();'),
