@@ -2,7 +2,7 @@
  * `npm run bench -- effects`: the search over the checkout on `stripe` in examples/effects, which makes three calls with an
  * effect. The harness's share is the processor time of its own process over that of the processes that it started, in
  * the same run. `--depth 1` leaves out the pairs; `--all` plays them all. Then the rows of `applications.ts`, which
- * need PostgreSQL. The row `release` builds release 0.5.0, and `wrongShop` 0.7.0, unless `--built FOLDER` names a built checkout of it.
+ * need PostgreSQL. The row `release` builds release 0.5.0, and `rightShop` and `wrongShop` 0.8.0, unless `--built FOLDER` names a built checkout of it.
  * `--only ROW` picks rows. Linux only. Prints JSON.
  */
 import { readFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { EXAMPLES, installExamples } from '../test/effects/examples.ts';
 import { manyStatements, passedStatement, rounded, slowStart } from './support/applications.ts';
 import { backoff, twoDays } from './support/clock.ts';
 import { againstRelease } from './support/effects-of-release.ts';
-import { wrongShop } from './support/wrong-shop.ts';
+import { shop } from './support/shop.ts';
 
 const { values } = parseArgs({
   options: {
@@ -79,7 +79,8 @@ const ROWS = {
   manyStatements,
   twoDays,
   backoff,
-  wrongShop: () => wrongShop(values.built),
+  rightShop: () => shop('right', values.built),
+  wrongShop: () => shop('wrong', values.built),
   release: () => againstRelease(values.built),
 };
 const rows: Record<string, unknown> = {};

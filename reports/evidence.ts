@@ -145,7 +145,7 @@ function findingOf(finding: NonNullable<CaseResult['finding']>): NonNullable<Evi
     ...(passes === undefined ? [] : [{ label: 'Passes', text: passes }]),
     ...others.map((each) => ({
       label: 'Also',
-      text: `${each.faults}: ${each.cause}${each.fix === '' ? '' : `. Fix: ${each.fix}`}`,
+      text: `${each.faults}: ${each.harm === undefined ? '' : `${each.harm}: `}${each.cause}${each.fix === '' ? '' : `. Fix: ${each.fix}`}`,
     })),
   ];
   return { harm, cause, notes };

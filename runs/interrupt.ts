@@ -7,3 +7,6 @@ export function interruptedBy(signal: NodeJS.Signals): void {
 
 /** True after Ctrl-C. Another signal may be the timeout of a CI job, and then the target may be what hangs. */
 export const isStoppedByHand = (): boolean => heard === 'SIGINT';
+
+/** After any signal but Ctrl-C, the process has only seconds left. */
+export const isBeingTerminated = (): boolean => heard !== undefined && !isStoppedByHand();

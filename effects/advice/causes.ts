@@ -15,6 +15,7 @@ import { EDGES } from './edge-causes.ts';
 import { FILE } from './file-causes.ts';
 import { FLOWS } from './flow-causes.ts';
 import { JOBS } from './job-causes.ts';
+import { PROMISES } from './promise-causes.ts';
 import { MISREAD } from './provider-causes.ts';
 
 export interface Row {
@@ -226,6 +227,7 @@ export const REASONS = {
   ...SERVED,
   ...FLOWS,
   ...JOBS,
+  ...PROMISES,
   ...EDGES,
   ...FILE,
   ...WHOLE_PROGRAM,

@@ -34,6 +34,7 @@ export function diagnose(violation: Violation, spec: Spec, history: History): Fi
     rule,
     effect: name,
     harm: text,
+    harmKind: violation.harmKind,
     subject: isServer ? (order?.name ?? undefined) : undefined,
     order: account === undefined ? undefined : order?.stableName,
     isAtProvider: account?.isAtProvider,

@@ -43,6 +43,7 @@ export const EDGES = {
     fix: 'when a connection breaks, connect and subscribe again, or let the process exit so that it is restarted. Release a lock also after an error',
   },
   'edge/race': { cause: '{seen}', fix: `${GUARD}. A lock in one process does not hold across replicas` },
+  'edge/keeps-failing': { cause: '{seen}', fix: '' },
   'edge/seen': { cause: '{seen}', fix: '' },
   'invariant/sum': { cause: '{terms}', fix: '' },
 } as const;

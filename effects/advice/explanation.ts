@@ -14,7 +14,7 @@ import { undoes } from './evidence.ts';
 import { FailureContext } from './failure-context.ts';
 import type { Finding } from './finding.ts';
 import { type LastChange, lastChangeFor, type Replay } from './last-change.ts';
-import { jobStepsOf, whyJobIsUndone } from './lost-jobs.ts';
+import { jobStepsOf, whyJobIsUndone, withAdviceOnTraces } from './lost-jobs.ts';
 import { markOf, type Row } from './rows.ts';
 import { programNote, shownEvents } from './shown-events.ts';
 import { traceOf } from './trace.ts';
@@ -71,11 +71,12 @@ export function explain(
     const failure = new FailureContext(finding, events, lanes, spec);
     const isSum = finding.reason.code === 'invariant/sum';
     const isOfEdges = isSum || (isAcrossServices && finding.reason.code === 'unexplained');
-    const explanation =
+    const pattern =
       whyBranchesDiffer(failure, history) ??
       (isOfEdges
         ? whyAcrossEdges(failure, usualWrites, violation, history)
         : (whyJobIsUndone(failure, deliveries) ?? whySeen(failure)));
+    const explanation = withAdviceOnTraces(pattern, failure, history);
     for (const event of essentialEventsOf(failure)) essential.add(event);
 
     /** If the violation was over by the end, the last change of its record is the one that ended it, and explains nothing. */

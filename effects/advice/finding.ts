@@ -9,6 +9,7 @@ export interface Finding extends Advice {
   readonly effect: string | null;
   /** The text of the violation: "charge took effect twice". */
   readonly harm: string;
+  readonly harmKind?: string | undefined;
   /** For a server: the name of the affected order. */
   readonly subject?: string | undefined;
   /** For a script with several orders: the affected one, by the name that it has in every run. */

@@ -18,6 +18,10 @@ export const JOBS = {
     fix: `let a job whose call has failed fail too, so that it is retried: ${ACKNOWLEDGE_LAST}. ${IF_IT_COMES_BACK}`,
     follows: 'job/removed-early',
   },
+  'job/vanished': {
+    cause: '{seen}',
+    fix: `keep an accepted job in a store until its work is done, and take it up again after an error or a restart. ${IF_IT_COMES_BACK}`,
+  },
   'job/before-commit': {
     cause: '{seen}',
     fix: 'queue the job only after the commit, or in the same transaction. A job that does not find its row must fail, so that it is retried',

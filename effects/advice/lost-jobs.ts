@@ -1,10 +1,13 @@
 /** Why the work of a queued job is not done, or is done only in part. Each function returns undefined unless it sees its pattern. */
 import { faultNamed } from '../../harness/search/faults.ts';
+import { HOW_TO_DECLARE_FAILED_JOBS } from '../check/job-traces.ts';
+import { promisesOnlyJob } from '../check/queued-jobs.ts';
 import { hasWorker } from '../file/spec.ts';
 import { type CallEvent, isUnclear } from '../history/events.ts';
+import { type History, type Operation, requestsOf } from '../history/history.ts';
 import { type Delivery, isJobCall, isWorkerCrash, isWorkerRestart } from '../history/jobs.ts';
 import { doneAt, sentAt, timeOf } from '../history/time.ts';
-import type { FailureContext } from './failure-context.ts';
+import { type FailureContext, faultText } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { advise } from './reasons.ts';
 
@@ -29,6 +32,29 @@ export function whyJobIsUndone(failure: FailureContext, deliveries: readonly Del
   );
   const couldBeSeen = finding.isAtProvider === true && !calls.some(({ verb }) => verb !== null);
   return failure.isMissing && couldBeSeen && !hasFault ? advise('job/never-begun', {}) : undefined;
+}
+
+/** If the missing effect is that of an accepted job, the fix also says how a program may give a job up. */
+export function withAdviceOnTraces(explanation: Explanation, failure: FailureContext, history: History): Explanation {
+  const { spec, finding, calls } = failure;
+  const isAcceptedJob = (operation: Operation) =>
+    (operation.order ?? undefined) === finding.subject &&
+    Object.hasOwn(operation.claims, finding.effect ?? '') &&
+    promisesOnlyJob(operation, spec, history) &&
+    !requestsOf(operation, history).some(({ outcome }) => outcome === 'ok' && operation.wasPending === true);
+  const isMissing = finding.rule === 'SAGA-SUCCESS' || finding.rule === 'EFFECT-ACK';
+  if (!spec.isSystem || !isMissing || history.isFaultless || !history.operations.some(isAcceptedJob))
+    return explanation;
+
+  const failed = calls.findLast(({ fault }) => fault !== null);
+  /** The reasons `missing/…` are about a response that has claimed the effect itself. */
+  const hasOwnFix = explanation.fix !== '' && !explanation.reason.code.startsWith('missing/');
+  const seen =
+    failed === undefined || explanation.fix === ''
+      ? explanation.cause
+      : `the job was accepted. At its last ${failed.label}, ${faultText(failed)}. The job was never done, and no book shows it as failed`;
+  const advice = hasOwnFix ? explanation : { ...explanation, ...advise('job/vanished', { seen }) };
+  return { ...advice, fix: `${advice.fix}. ${HOW_TO_DECLARE_FAILED_JOBS}` };
 }
 
 function beginningOf({ taken, calls }: Delivery): number {

@@ -13,7 +13,7 @@ import {
   writesFor,
   writesShownAt,
 } from '../history/edges.ts';
-import { type CallEvent, CLIENT, callsIn, type Event, orderCountIn } from '../history/events.ts';
+import { type CallEvent, CLIENT, callsIn, type Event, isUnclear, orderCountIn } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import { shareTable } from '../history/statements.ts';
 import { isDelay, isDuringDelay, passingText, sentAt, timeOf } from '../history/time.ts';
@@ -78,6 +78,7 @@ export function whyAcrossEdges(
     neverRedelivered(trace) ??
     neverPublished(trace) ??
     actedMeanwhile(trace) ??
+    keepsFailing(trace) ??
     halfDone(trace) ??
     unknownPattern(trace);
 
@@ -89,7 +90,11 @@ export function whyAcrossEdges(
   const lacks =
     missing.length === 0 ? '' : `Unlike without faults, ${listOf(missing.map(({ name }) => name))} never took effect`;
   const terms = finding.reason.code === 'invariant/sum' ? `. Of the sum's terms, ${finding.cause}` : '';
-  const sentences = [faultsIn(events) || 'no fault was injected', pattern.text, lacks];
+  const sentences = [
+    faultsIn(events) || (pattern.code === 'edge/keeps-failing' ? '' : 'no fault was injected'),
+    pattern.text,
+    lacks,
+  ];
   const seen = sentences.filter((sentence) => sentence !== '').join('. ');
   const advice = advise(pattern.code, { seen, service: pattern.service ?? '' });
   return { ...advice, cause: `${seen}${terms}`, culprits: pattern.culprits };
@@ -256,6 +261,21 @@ function actedMeanwhile({ events, writes }: Trace): Pattern | undefined {
   if (later.length === 0) return undefined;
   const text = `Meanwhile ${listOf(culprits.map(nameOfWrite))} took effect, and after the wait ${listOf(later.map(nameOfWrite))}`;
   return { code: 'edge/acted-meanwhile', text, culprits: firstTwoOfEach(culprits) };
+}
+
+/** A service answers a call with an error of its own in every try, so the saga never gets past that call. */
+function keepsFailing({ calls, hit }: Trace): Pattern | undefined {
+  const isOwnError = (call: CallEvent) => call.fault === null && call.status !== undefined && isUnclear(call);
+  const betweenServices = calls.filter(({ sort }) => sort === 'call' || sort === 'read');
+  /** An inner call comes after the call that passes its error on. */
+  for (const last of betweenServices.filter(isOwnError).toReversed()) {
+    const tries = betweenServices.filter(({ place }) => place === last.place);
+    const hasOutlastedFault = hit === undefined || tries.filter((call) => timeOf(call) > timeOf(hit)).length > 1;
+    if (!hasOutlastedFault || !tries.every(isOwnError)) continue;
+    const text = `${messageText(last)}, which answered ${last.status}${tries.length > 1 ? ' in every try' : ''}, without a fault at that call`;
+    return { code: 'edge/keeps-failing', text, service: last.to, culprits: [last] };
+  }
+  return undefined;
 }
 
 function halfDone({ hit, suspects, missing }: Trace): Pattern | undefined {

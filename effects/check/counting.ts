@@ -1,6 +1,6 @@
 /** Helpers and texts for the rules that count effects: those that find an effect doubled, missing or left over. */
 import { type Effect, formOf, type Spec } from '../file/spec.ts';
-import { countsOf } from '../history/counts.ts';
+import { countsOf, stateOf } from '../history/counts.ts';
 import { countedEffectsOf } from '../history/writers.ts';
 import type { Account } from './accounts.ts';
 import type { RuleViolation } from './rule.ts';
@@ -21,7 +21,13 @@ export function violationOf(account: Account, text: string): RuleViolation {
   const isBook = effect.place?.[0] === 'books';
   const inBooks = isBook ? 'in the books, ' : '';
   const ofOrder = order.stableName === undefined ? '' : ` (${order.stableName})`;
-  return { name: effect.name, text: `${inBooks}${text}${ofOrder}`, order, account };
+  return {
+    name: effect.name,
+    text: `${inBooks}${text}${ofOrder}`,
+    harmKind: `${inBooks}${stateOf(account.changes)}`,
+    order,
+    account,
+  };
 }
 
 /** For an account that breaks SAGA-DOUBLE. If fewer than two resources are left, it is the undo that was doubled. */

@@ -42,6 +42,8 @@ export interface RuleViolation {
   readonly name: CaseName;
   /** What is wrong in the world: "charge took effect twice". */
   readonly text: string;
+  /** Equal for violations of one case that do the same harm. By default it is the text. */
+  readonly harmKind?: string;
   /** The order that is affected, if the violation is about one order. */
   readonly order?: Order | undefined;
   /** The account whose count is wrong, or the operation whose responses are. */

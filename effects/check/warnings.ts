@@ -4,8 +4,9 @@ import { stateOf } from '../history/counts.ts';
 import { requestsFor } from '../history/events.ts';
 import { type History, isOpen, type Operation, type Order, operationsFor, wasRefused } from '../history/history.ts';
 import type { Account } from './accounts.ts';
+import { isBookedAsFailed, unreadStoresOf } from './job-traces.ts';
 import { luckIn } from './luck.ts';
-import { excuseFor } from './queued-jobs.ts';
+import { demandOnPending, excuseFor } from './queued-jobs.ts';
 import type { RuleInput } from './rule.ts';
 import { uncomparedEffectsOf } from './rules/all-or-none.ts';
 
@@ -21,7 +22,7 @@ export function warningsOf({ spec, history, accounts }: RuleInput): readonly str
     ...uncomparedEffectsOf({ spec, history, accounts }).map(
       (name) => `"allOrNone" does not check ${name}: its "same" has no value in common with that of another effect`,
     ),
-    ...history.operations.flatMap((operation) => abandonedJob(operation, spec, history)),
+    ...history.operations.flatMap((operation) => abandonedJob(operation, { spec, history, accounts })),
     ...(isEscalated ? ['the program handed the order to a person'] : []),
     ...history.orders.flatMap((order) => [
       ...unknownOutcomes(order, { spec, history, accounts }),
@@ -36,11 +37,26 @@ function ambiguousOrders(spec: Spec, { orders }: History): readonly string[] {
   return [formOf(spec) === 'actions' ? `${AMBIGUOUS}${HOW_TO_NAME}` : AMBIGUOUS];
 }
 
-function abandonedJob(operation: Operation, spec: Spec, history: History): readonly string[] {
-  if (wasRefused(operation) || excuseFor(operation, spec, history) !== 'given up') return [];
+function abandonedJob(operation: Operation, { spec, history, accounts }: RuleInput): readonly string[] {
+  if (wasRefused(operation)) return [];
   const job = operation.order === null ? 'the job' : `the job of ${operation.name}`;
+  const isGivenUp = excuseFor(operation, spec, history) === 'given up';
+  if (!spec.isSystem) {
+    const warning = `${job} was not tried again after errors of its provider, so only holds, books and invariants were checked: make sure that somebody learns of it`;
+    return isGivenUp ? [warning] : [];
+  }
+  const isUndone = accounts.some(({ order, effect, changes }) => {
+    const claim =
+      operation.order === null || order.name === operation.order ? operation.claims[effect.name] : undefined;
+    return claim !== undefined && claim !== 'held' && effect.optional !== true && stateOf(changes) !== claim;
+  });
+  const isExcused = isGivenUp || demandOnPending(operation, spec, history) === 'a trace that cannot be read';
+  if (!isUndone || !isExcused || isBookedAsFailed(operation, history)) return [];
+  const stores = unreadStoresOf(spec).join(', ');
+  const doubt =
+    stores === '' ? 'A retry may come after the horizon' : `The harness cannot read the dead letters of ${stores}`;
   return [
-    `${job} was not tried again after errors of its provider, so only holds, books and invariants were checked: make sure that somebody learns of it`,
+    `${job} was accepted and not done, and no book shows it as failed. ${doubt}, so make sure that somebody learns of it`,
   ];
 }
 

@@ -38,10 +38,16 @@ type Hooks = Pick<SchedulerWait, 'isOver' | 'atRest' | 'nextStopMs' | 'grain'>;
 
 /** At a call or statement, time passes before it arrives, before its answer does, or after a kill in place of the answer. */
 export const WAITS = ['a slow request', 'a slow reply', 'downtime'] as const;
-export type Wait = (typeof WAITS)[number] | 'a slow customer' | 'a slow delivery' | 'a late repeat' | 'a pause';
+export type Wait =
+  | (typeof WAITS)[number]
+  | 'a slow customer'
+  | 'a slow delivery'
+  | 'a late repeat'
+  | 'a pause'
+  | 'a slow commit';
 
 export const isDefaultWait = (wait: string | undefined): boolean =>
-  wait === 'a slow request' || wait === 'a slow reply' || wait === 'a slow delivery';
+  wait === 'a slow request' || wait === 'a slow reply' || wait === 'a slow delivery' || wait === 'a slow commit';
 
 export class Time {
   /** The file has the field `clock`. */
@@ -126,9 +132,14 @@ export class Time {
     return this.downtime;
   }
 
-  async jump(why: string, most = Infinity, hooks: Hooks = {}, waiter: Waiter = this.run.scheduler): Promise<void> {
+  jump(why: string, most = Infinity, hooks: Hooks = {}, waiter?: Waiter): Promise<void> {
+    return this.jumpBy(Math.min(this.length, most), why, hooks, waiter);
+  }
+
+  /** A schedule may shorten the jump. */
+  async jumpBy(most: number, why: string, hooks: Hooks, waiter: Waiter = this.run.scheduler): Promise<void> {
     const { run } = this;
-    const ms = Math.min(run.schedule.find((step) => step.ms !== undefined)?.ms ?? Infinity, this.length, most);
+    const ms = Math.min(run.schedule.find((step) => step.ms !== undefined)?.ms ?? Infinity, most);
     const isFirst = this.jumpMs === undefined;
     this.jumpMs ??= ms;
     const delay: NoteEvent = { type: 'note', kind: 'other', party: CLOCK, text: why, delayMs: 0 };

@@ -10,8 +10,9 @@ import { preciseTime } from '../../io/clock.ts';
 import { accountsOf } from '../check/accounts.ts';
 import { check, type Violation } from '../check/check.ts';
 import { actionsBefore, sequelsOf, undoesAction } from '../file/flows.ts';
+import { effectsCommittedBy } from '../file/reservations.ts';
 import type { Action, Effect } from '../file/spec.ts';
-import { hasWorker } from '../file/spec.ts';
+import { hasWorker, mayHaveJobs } from '../file/spec.ts';
 import { stateOf } from '../history/counts.ts';
 import { type CallEvent, callsIn } from '../history/events.ts';
 import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
@@ -24,6 +25,7 @@ import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import type { Arrival } from '../messages/message.ts';
 import type { Call } from '../provider/request.ts';
 import type { Instance } from '../sandbox/instance.ts';
+import { disturbReservationIfDue } from './before-commit.ts';
 import type { ClientOf } from './client.ts';
 import { faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
 import { type Attempt, ClientPool } from './client-pool.ts';
@@ -118,6 +120,8 @@ export class ActionDriver implements Driver {
     /** `at` makes this place a point for the fault `time-passes`, and says whether the schedule has that fault here. */
     const isPauseDue = hasEarlierRequests && time?.at('request', ['a pause'], tested.effect);
     if (isPauseDue) await meeting.letCustomerWait();
+    const isCommit = effectsCommittedBy(tested.effect, spec).length > 0;
+    if (isCommit && (await disturbReservationIfDue(session, tested.effect))) await clients.logInAgain(tested.effect);
     await meeting.sendBeforeIfDue();
     if (!clients.begin(tested)) return;
 
@@ -204,7 +208,7 @@ export class ActionDriver implements Driver {
   /** Those that can follow the background work. */
   private get sequels(): readonly Action[] {
     const { spec, gaps } = this.context;
-    if (this.tested.outcomes.do !== 'ok' && !hasWorker(spec)) return [];
+    if (this.tested.outcomes.do !== 'ok' && !mayHaveJobs(spec)) return [];
     const isTooLateFor = ({ unpaid, name }: Action) => unpaid === true || isBeforeEnd(gapBefore(name, gaps));
     return this.nextActions.filter((action) => ![action, ...actionsBefore(action, spec)].some(isTooLateFor));
   }

@@ -237,7 +237,7 @@ export class BackgroundWork {
     const reading = await readMidway(context, observer, awaitsSums ? 'end' : 'idle');
     if (reading instanceof CouldNotRun) return !violationsWithoutRecords(context, observer).some(isFinal);
     observer.keep({ ...reading, moment: 'before-clock' });
-    /** Without a worker, `pending` promises nothing after a fault. Until then it does, since nothing else can stop the work. */
+    /** Without a worker, `pending` may promise nothing after a fault. Until then it does, since nothing else can stop the work. */
     const countsPendingAsDone = !hasWorker(context.spec) && context.faults.injectedCount === 0;
     const hasPrepared = await context.deployment.hasPrepared();
     const violations = violationsAt(reading, context, observer, { countsPendingAsDone, hasPrepared });

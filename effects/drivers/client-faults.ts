@@ -6,7 +6,7 @@
 import { CLIENT_FAULTS, type ClientFaultName } from '../../harness/search/faults.ts';
 import { jsonText, parseExactly } from '../../io/exact-json.ts';
 import { leavesOf } from '../../io/values.ts';
-import { allowed, type Effect, hasWorker, isFirst, routeOf, type Spec, type WritingVerb } from '../file/spec.ts';
+import { allowed, type Effect, isFirst, mayHaveJobs, routeOf, type Spec, type WritingVerb } from '../file/spec.ts';
 import type { Outcome } from '../history/events.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
 import type { Session } from './session.ts';
@@ -162,15 +162,14 @@ function tellsOrdersApart({ session: { context }, order }: Step): boolean {
 }
 
 /**
- * Makes an act that first sends the request as usual. `act` follows only if that has succeeded, or has queued a job for the
- * worker.
+ * Makes an act that first sends the request as usual. `act` follows only if that has succeeded, or has queued a job.
  */
 const afterSuccess =
   (act: ClientAct['act']): ClientAct['act'] =>
   async (step) => {
     const { session, order, verb } = step;
     const outcome = await session.sendUntilClear(order, verb);
-    const isQueued = order.isPending === true && hasWorker(session.context.spec);
+    const isQueued = order.isPending === true && mayHaveJobs(session.context.spec);
     return (outcome === 'ok' || isQueued) && act(step);
   };
 

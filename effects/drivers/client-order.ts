@@ -22,6 +22,8 @@ export interface ClientOrder {
   isLeft?: boolean;
   /** The next request must come while this one's job is pending, so the client does not even wait for that job. */
   isSentAhead?: boolean;
+  /** It was sent before the background work of the request before it was done. */
+  isEarly?: boolean;
   /** Only in a file with actions. */
   readonly customer?: Customer;
   /** The last part of the idempotency key, as `pay` in `order-1a-pay`. By default it is the verb. */

@@ -94,6 +94,7 @@ export class ClientPool {
         isPending: attempt.isPending === true,
         ...(attempt.wasPending && { wasPending: true }),
         isRepeat: attempt.isRepeat,
+        ...(attempt.isEarly && { isEarly: true }),
         hasLateWebhooks: attempt.hasLateWebhooks === true,
         isUnpaid: attempt.isUnpaid === true,
         isHinted: this.session.isHinted(attempt, 'do'),

@@ -153,6 +153,10 @@ export class Deliveries implements Outbox {
     }
   }
 
+  get hasDue(): boolean {
+    return [...this.waiting].some(({ isHeldBack }) => !isHeldBack);
+  }
+
   get hasHeldBack(): boolean {
     return [...this.waiting].some(({ isHeldBack }) => isHeldBack);
   }
@@ -183,7 +187,7 @@ export class Deliveries implements Outbox {
    */
   readonly tend = async (): Promise<void> => {
     await this.ensureServerRunning();
-    if ([...this.waiting].some(({ isHeldBack }) => !isHeldBack)) await this.flush();
+    if (this.hasDue) await this.flush();
   };
 
   /**

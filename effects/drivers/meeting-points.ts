@@ -7,6 +7,7 @@
 import type { FaultName, FlowFaultName } from '../../harness/search/faults.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
+import { effectsCommittedBy } from '../file/reservations.ts';
 import { hasWorker } from '../file/spec.ts';
 import { gapBefore } from '../history/gaps.ts';
 import { isAtTransaction, parsePoint, withCompanion } from '../history/points.ts';
@@ -111,13 +112,16 @@ export class MeetingPoints {
   }
 
   /**
-   * The faults that send the request in this way: the way itself, and under a clock `time-passes`, which does the same after a
+   * The faults that send the request in this way: the way itself, and `time-passes`, which does the same after a
    * delay.
    */
   private faultsFor(request: ConcurrentRequest, way: FlowFaultName): readonly FaultName[] {
     const { time, spec } = this.session.context;
     const action = this.tested.effect;
-    const delays = time?.isWritten ? time.faults(action) : [];
+    /** The default wait ends with a rival, or with another customer who may take a reservation over before its commit. */
+    const mayTakeOver =
+      way === 'together' && request.kind === 'other customer' && effectsCommittedBy(action, spec).length > 0;
+    const delays = time !== undefined && (time.isWritten || way === 'rival' || mayTakeOver) ? time.faults(action) : [];
     /** A copy that follows at once is the fault `repeat`, so only its delayed form is new. */
     if (!request.faults.includes(way)) return request.kind === 'copy' && way === 'followed' ? delays : [];
     /**

@@ -254,6 +254,7 @@ export class Meeting {
       return deliveries.deliverWithheld();
     }
     if (second === undefined) return undefined;
+    if (planned?.kind === 'next') second.isEarly = true;
     const send = () => (clients.begin(second) ? session.sendOnce(second, 'do') : undefined);
     /**
      * The steps of a next action may need what the held call is about to write. Then it is not sent, and the program is not

@@ -29,6 +29,7 @@ import {
 import type { Sighting } from '../history/records.ts';
 import type { Arrival } from '../messages/message.ts';
 import type { Call } from '../provider/request.ts';
+import { disturbReservationIfDue } from './before-commit.ts';
 import type { ClientOf } from './client.ts';
 import { canAbortFirst, faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
 import { type ClientOrder, needsId } from './client-order.ts';
@@ -249,6 +250,10 @@ export class ResourceDriver implements Driver {
     const { session, order, verb } = step;
     if (verb !== step.first) await session.background.awaitGap(order.effect.name);
     await this.letTimePassIfDue(step);
+    if (verb === 'commit') {
+      await disturbReservationIfDue(session, order.effect);
+      await this.rivals.sendBeforeCommitIfDue(step);
+    }
     const fault = this.context.faultAt(verb, faultsAt(step));
     if (fault !== undefined) {
       flow.clientFault = fault;

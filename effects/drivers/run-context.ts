@@ -41,7 +41,7 @@ import { FaultPoints } from './fault-points.ts';
 import { scrubbedIn, valueIn, withKeptNames } from './placeholders.ts';
 import { Polls } from './polls.ts';
 import { PortMessages } from './port-messages.ts';
-import type { Baseline, RunOptions, Watcher } from './run-options.ts';
+import type { Baseline, ClientVariant, RunOptions, Watcher } from './run-options.ts';
 import { Supervisor } from './supervisor.ts';
 import { offerSyncs } from './sync-points.ts';
 import { Tracer } from './tracer.ts';
@@ -74,6 +74,9 @@ export class RunContext {
   readonly gaps: Gaps;
   readonly isClientLate: boolean;
   readonly isPatient: boolean;
+  private readonly variant: ClientVariant | undefined;
+  /** The variants in which this run would have taken another course. */
+  readonly openVariants = new Set<ClientVariant>();
   readonly sequel: string | undefined;
   readonly isSequelEarly: boolean;
   readonly grain: Grain;
@@ -134,6 +137,7 @@ export class RunContext {
     this.isHurried = options.isHurried ?? false;
     this.isOutageLong = options.isOutageLong ?? false;
     this.gaps = options.gaps ?? root?.gaps ?? {};
+    this.variant = options.variant;
     this.isPatient = options.isPatient ?? false;
     this.isClientLate = options.isClientLate === true || this.isPatient;
     this.sequel = options.sequel;
@@ -212,6 +216,12 @@ export class RunContext {
     }
   }
 
+  /** Whether this run takes the variant. If not, the search learns that the variant needs a run. */
+  takes(variant: ClientVariant): boolean {
+    if (variant !== this.variant) this.openVariants.add(variant);
+    return variant === this.variant;
+  }
+
   /** The history up to now. */
   history({ orders, operations, snapshots, clientFault }: ClientHistory, hasPreparedTransaction = false): History {
     return {
@@ -224,6 +234,7 @@ export class RunContext {
       clientFault,
       hasClockJumped: this.time?.jumpMs !== undefined || this.isClientLate,
       ...(this.isOutageLong && { hasLongOutage: true }),
+      ...(!this.scheduler.isVirtual && { isInRealTime: true }),
       hasRecovered: this.phase === 'recover',
       hasPreparedTransaction,
       limit: this.watchdog.limit,

@@ -9,6 +9,10 @@ import type { JobTimes } from '../history/job-times.ts';
 import type { RawRequest } from '../provider/request.ts';
 import type { Deployment } from './deployment.ts';
 
+/** What may happen after a fault just as well as the usual course. Each gets a run of its own, since one could cover up the other. */
+export const CLIENT_VARIANTS = ['webhooks before the retry', 'a repeat of the accepted request'] as const;
+export type ClientVariant = (typeof CLIENT_VARIANTS)[number];
+
 export interface RunOptions {
   readonly spec: Spec;
   readonly deployment: Deployment;
@@ -37,6 +41,7 @@ export interface RunOptions {
   readonly isClientLate?: boolean | undefined;
   /** The client lets time pass before it gives up on a request. */
   readonly isPatient?: boolean;
+  readonly variant?: ClientVariant | undefined;
   /** The action or verb with which the order goes on after its fault. */
   readonly sequel?: string;
   /** It is sent before the background work that follows the fault. */

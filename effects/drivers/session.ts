@@ -6,6 +6,7 @@
 import { preciseTime } from '../../io/clock.ts';
 import { retryDelaysOf } from '../file/horizon.ts';
 import {
+  allowed,
   hasWorker,
   isAskedFor,
   isFirst,
@@ -139,6 +140,7 @@ export class Session {
     for (const pauseMs of RETRY_MS) {
       if (!this.needsTry(order, verb)) break;
       await pauseClient(this.context, pauseMs);
+      if (order.outcomes[verb] !== undefined) await this.letWebhooksOvertakeRetry();
       await this.sendOnce(order, verb);
     }
     if (this.wasKeyRejected() && this.requests.tryNextKeyForm()) {
@@ -157,6 +159,7 @@ export class Session {
     await settle(context);
     const text = `sends ${context.sequel} before the background work is done`;
     context.record({ type: 'note', kind: 'other', party: CLIENT, text, isInjection: true });
+    order.isEarly = true;
     await this.sendOnce(order, verb);
     context.endOvertaking();
   }
@@ -172,6 +175,14 @@ export class Session {
   /** Waits until the worker has done what the responses so far have promised. It returns at once if the file has no worker. */
   async awaitWorker(): Promise<void> {
     if (hasWorker(this.context.spec)) await this.background.awaitPromises();
+  }
+
+  private async letWebhooksOvertakeRetry(): Promise<void> {
+    const { context, deliveries } = this;
+    if (!context.spec.isSystem || !deliveries.hasDue || !context.takes('webhooks before the retry')) return;
+    await deliveries.flush();
+    /** A handler may acknowledge first, and do its work afterwards. */
+    await settle(context);
   }
 
   private needsTry(order: ClientOrder, verb: WritingVerb): boolean {
@@ -224,7 +235,7 @@ export class Session {
 
   /**
    * Waits for the work behind a `pending` response. Without a fault, the request then counts as a success, and the checker
-   * demands its effects. After a fault it may have failed, so the client sends it again to learn the outcome.
+   * demands its effects. After a fault it stays pending, unless the client repeats it.
    */
   private async awaitPendingOutcome(order: ClientOrder, verb: WritingVerb): Promise<void> {
     const { context } = this;
@@ -237,26 +248,40 @@ export class Session {
     if (wasUndisturbed) {
       order.outcomes[verb] = 'ok';
       order.isPending = false;
-    } else if (this.mayRepeat(order, verb) && !this.isLeftToWorker(order)) {
+    } else if (this.mayRepeat(order, verb) && !this.isLeftToWorker(order) && this.repeatsAccepted(order)) {
       await this.sendOnce(order, verb);
       await settle(context);
     }
   }
 
   /**
+   * A repeat would queue a lost job anew. So in version 3 the run is judged without one, and the fault `repeat` follows in a run of its
+   * own. If two requests have met, either job may have lost to the other, and only the response to a repeat tells which has won.
+   */
+  private repeatsAccepted(order: ClientOrder): boolean {
+    const { context } = this;
+    if (!context.spec.isSystem || this.hasMetOtherRequest(order)) return true;
+    return (
+      allowed(['repeat'], context.spec, order.effect).length > 0 && context.takes('a repeat of the accepted request')
+    );
+  }
+
+  private hasMetOtherRequest({ name, effect }: ClientOrder): boolean {
+    const requests = callsIn(this.context.events).filter(({ from }) => from === CLIENT);
+    const isOwn = (request: CallEvent) => request.subject === name && request.effect === effect.name;
+    return !requests.slice(requests.findIndex(isOwn)).every(isOwn);
+  }
+
+  /**
    * Whether the client must not send a pending request again. A duplicate would queue the job anew, and so hide that the worker has
    * lost it. It is sent only if no fault has hit the worker, and something else may have decided the request.
    */
-  private isLeftToWorker({ name, effect }: ClientOrder): boolean {
+  private isLeftToWorker(order: ClientOrder): boolean {
     const { spec, events, time } = this.context;
     if (!hasWorker(spec)) return false;
-    const calls = callsIn(events);
-    const isOwn = (call: CallEvent) => call.subject === name && call.effect === effect.name;
-    const firstTry = calls.findIndex((call) => call.from === CLIENT && isOwn(call));
-    const hasMetOtherRequest = calls.slice(firstTry).some((call) => call.from === CLIENT && !isOwn(call));
-    const hasFaultAtProvider = calls.some((call) => call.fault !== null && !isInternal(call));
+    const hasFaultAtProvider = callsIn(events).some((call) => call.fault !== null && !isInternal(call));
     const hasTimePassed = time?.jumpMs !== undefined;
-    const mayBeDecidedOtherwise = hasMetOtherRequest || hasFaultAtProvider || hasTimePassed;
+    const mayBeDecidedOtherwise = this.hasMetOtherRequest(order) || hasFaultAtProvider || hasTimePassed;
     return hasFaultAtWorker(events) || !mayBeDecidedOtherwise;
   }
 

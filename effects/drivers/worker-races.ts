@@ -152,7 +152,7 @@ export class WorkerRaces {
      * it is offered here only for a second instance.
      */
     const mayBeDelayed = hasReplicas(spec) && rival.length > 0 && arrival.holdsLock !== true;
-    const delay = mayBeDelayed && time?.isWritten ? time.faults(action) : [];
+    const delay = mayBeDelayed && time !== undefined ? time.faults(action) : [];
     const due = offer(ANOTHER_CONSUMER, [...rival, ...delay]);
     if (due !== undefined) return this.raceWithConsumer(arrival, due === 'time-passes');
     const { sendCopy } = this;

@@ -4,7 +4,13 @@ import type { FaultName } from '../../harness/search/faults.ts';
 import type { LineOf } from '../../model/files/document.ts';
 import type { DatabaseKind, WrittenAction, WrittenInvariant, WrittenStep } from './flow-schema.ts';
 import type { EffectsFile, SubjectKind, WrittenEffect, WrittenList, WrittenRoute, WrittenService } from './schema.ts';
-import type { SystemFile, WrittenInstalledService, WrittenMock, WrittenTerm } from './system-schema.ts';
+import type {
+  SystemFile,
+  WrittenInstalledService,
+  WrittenMock,
+  WrittenOwnService,
+  WrittenTerm,
+} from './system-schema.ts';
 
 export const WRITING_VERBS = ['do', 'prepare', 'commit', 'abort', 'undo'] as const;
 export const VERBS = [...WRITING_VERBS, 'list', 'read'] as const;
@@ -98,6 +104,8 @@ export interface OwnService extends Pick<ServerSpec, 'ready' | 'headers'> {
   readonly ports?: readonly number[];
   readonly aliases?: readonly string[];
   readonly replicas: number;
+  /** For how long it promises to keep a reservation. */
+  readonly expires?: WrittenOwnService['expires'];
   /** Otherwise it stands for another machine, which no kill or power cut hits. */
   readonly hasFaults: boolean;
 }
@@ -164,6 +172,9 @@ export const hasRedis = ({ installed }: Spec): boolean => installed.some(({ kind
 /** Some part of the program takes jobs from a queue: a service without a port, or a consumer of a broker. */
 export const hasWorker = ({ ownServices, installed }: Spec): boolean =>
   ownServices.some(({ kind }) => kind === 'worker') || installed.some(isBroker);
+
+/** In version 3, a server that accepts a job owes it also without a separate worker. */
+export const mayHaveJobs = (spec: Spec): boolean => spec.isSystem || hasWorker(spec);
 
 /** The names of a service's instances in a system. */
 export const instanceNamesOf = ({ name, replicas }: OwnService): readonly string[] =>

@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { isObject } from '../../io/values.ts';
 import { action, database, invariant, step } from './flow-schema.ts';
-import { call, command, matching, name, pointer, request, sql, text } from './parts.ts';
+import { call, command, length, matching, name, pointer, request, sql, text } from './parts.ts';
 import { webhook } from './provider-schema.ts';
 import { bookObject, effect, effectsFileSchema, listObject, server, service } from './schema.ts';
 
@@ -57,6 +57,12 @@ const ownService = z.strictObject({
     .optional()
     .describe('`false` is for a gateway: it is never killed, and its own calls get only the fault `restart`.'),
   headers: server.headers.describe('Headers for every request that the harness sends to it.'),
+  expires: z
+    .strictObject({ hold: length })
+    .optional()
+    .describe(
+      '`{ hold: 15m }` says that the service promises to keep a reservation for 15 minutes. Without this field, a reservation must last until its commit or its abort.',
+    ),
   fresh: z
     .boolean()
     .optional()

@@ -4,7 +4,7 @@
  */
 import type { FaultName } from '../../harness/search/faults.ts';
 import type { WritingVerb } from '../file/spec.ts';
-import type { Change, Event, Outcome, State } from './events.ts';
+import { type CallEvent, type Change, type Event, type Outcome, requestsFor, type State } from './events.ts';
 
 export interface History {
   readonly events: readonly Event[];
@@ -22,6 +22,8 @@ export interface History {
   readonly hasClockJumped: boolean;
   /** The run's outage was made longer than usual, so that the program would give up. */
   readonly hasLongOutage?: boolean;
+  /** The run had no clock, so its horizon was short. */
+  readonly isInRealTime?: boolean;
   /** The file's `recover` command has run. */
   readonly hasRecovered: boolean;
   /** The database has a prepared transaction that nobody has decided. */
@@ -77,6 +79,8 @@ export interface Operation {
   readonly isRepeatedUnsafely?: boolean;
   /** The webhooks that it caused came only after the next request had begun. */
   readonly hasLateWebhooks?: boolean;
+  /** It was sent before the background work of the action before it was done. */
+  readonly isEarly?: boolean;
   /** It has shown a payment page, on which the customer was told not to pay yet. */
   readonly isUnpaid?: boolean;
   /** Its tool states `idempotentHint`. */
@@ -157,6 +161,10 @@ export const recordIn = (snapshot: Snapshot | undefined, effect: string, order: 
 
 export const operationsFor = (order: Order, { operations }: History): readonly Operation[] =>
   operations.filter((each) => each.order === null || each.order === order.name);
+
+/** The client's tries of an operation. */
+export const requestsOf = ({ order, name, verb }: Operation, { events }: History): readonly CallEvent[] =>
+  requestsFor(order, events).filter((request) => request.effect === name && request.verb === verb);
 
 export const hasSucceeded = ({ outcome }: Operation): boolean => outcome === 'ok';
 

@@ -81,3 +81,6 @@ export const isAtStore = (place: string): boolean =>
 
 /** The place of a call to a provider is its effect with its verb. */
 export const isProviderWrite = (place: string): boolean => /^[\w-]+\.(do|prepare|commit|abort|undo)$/.test(place);
+
+/** The place between a successful prepare and its commit. */
+export const BEFORE_COMMIT = 'reservation';

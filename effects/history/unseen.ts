@@ -66,12 +66,14 @@ const MET = {
   'excluded-writes': 'faults at {calls}, which made {what}: all that apply there are left out',
   'port-by-size':
     "at port {port}, where no message had the order's id: faults at what the server sends unasked, or after the first {most} messages",
+  'older-version':
+    'a refused commit, a vanished job, a slow message, and a webhook before a retry: version {version} of the file lacks these checks. To upgrade, see "Older versions" in docs/reference/effects-file.md',
 } as const;
 
 /** The limits of the method, which hold for every program of its kind. */
 const GENERAL = {
   'default-wait':
-    'a message that waits for more than {wait}, a wait together with another fault or request, and keys that run out: that needs "clock" in the file',
+    'a message that waits for more than {wait}, a wait together with another fault, a second request after a slow statement or reply, and keys that run out: that needs "clock" in the file',
   'long-timers':
     'timers of more than {clock}, clocks that differ, a job that misses its turn, and faults at statements that a timer sends',
   'long-waits': "a call that waits for more than {wait}, and a client's repeat after {repeat}",
@@ -87,6 +89,8 @@ const GENERAL = {
     "at port {port}, faults at messages that neither have the order's id nor follow it, or after the first {most}",
   'longer-orders':
     'three requests that meet; and the later actions of an order after two faults, or after it has met another request',
+  'fixed-orders':
+    'a timer or a job before the client\'s first retry, a late request that arrives before the end (see limits.lateMs), and "recover" beside a request or before a late request',
   'cold-process': 'faults that need a process which has served nobody yet: give the server "fresh": true',
   mocks: 'whether the real {services} {are} like the mock',
   amounts: 'amounts, except at providers whose effects name their "amount"',

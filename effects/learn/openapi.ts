@@ -188,7 +188,15 @@ class Api {
       .filter(has(/^(create|new)/i))
       .filter((each) => !REGISTERS.test(objectOf(lastWord(each.path))));
     const guess = makers.find((each) => each.path.toLowerCase().includes(noun)) ?? beside.find(has(MAKES)) ?? makers[0];
-    return this.at('POST', path) ?? (isLater(lastWord(path)) ? guess : undefined);
+    return this.at('POST', path) ?? (isLater(lastWord(path)) ? guess : this.makerBelow(path));
+  }
+
+  /** A collection without a POST of its own may have a verb for that, as `/deposits` has `/deposits/authorize`. */
+  private makerBelow(path: string): Operation | undefined {
+    const verbs = this.operations
+      .filter((each) => each.method === 'POST' && shapeOf(parentOf(each.path)) === shapeOf(path))
+      .filter((each) => !each.path.endsWith('}') && !isLater(lastWord(each.path)) && !this.grantsAccess(each));
+    return [HOLDS, /^(create|new)/i, MAKES].flatMap((words) => verbs.filter(has(words)))[0];
   }
 
   /** The id of the order's thing in a collection. A new thing gets its first item, as a cart does. */

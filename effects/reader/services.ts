@@ -84,6 +84,7 @@ function translatedSystem(file: SystemFile): Translation {
       headers,
       replicas,
       hasFaults: faults,
+      ...(written.expires && { expires: written.expires }),
       ...(ports && { ports }),
       ...(aliases && { aliases }),
     };

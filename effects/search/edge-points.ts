@@ -6,13 +6,16 @@
  *
  * The default wait is tried at each call and delivery, since a timeout does not show before it expires. At a read, a statement or
  * a publication, it is tried only if some timer has sent a message, and only before it: the next message stands for the time after it.
+ * A rival follows the default wait only at a call or a delivery. The default wait is part of no pair.
  */
+
+import type { FaultName } from '../../harness/search/faults.ts';
 import type { Point } from '../../harness/search/tree.ts';
 import { isDefaultWait } from '../clock/time.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { isRead } from '../file/spec.ts';
 import { type CallEvent, callsIn } from '../history/events.ts';
-import { isAtStore, parsePoint } from '../history/points.ts';
+import { BEFORE_COMMIT, isAtStore, parsePoint } from '../history/points.ts';
 import { isBookkeeping } from '../history/statements.ts';
 import { endOf, sentAt, timeOf } from '../history/time.ts';
 
@@ -35,19 +38,26 @@ export function withoutNeedlessFaults(points: readonly Point[], context: RunCont
 
   return points.map((point) => {
     const { place, companion } = parsePoint(point.id);
+    if (place === BEFORE_COMMIT) return { ...point, isAlone: true };
     const tries = calls.filter((call) => call.place === place && (call.sort === 'read' || call.sort === 'call'));
     const isPlainRead = () =>
       tries.length > 0 && tries.every((call) => call.sort === 'read' && leadsToStatement(call) && !leadsToWrite(call));
+    const isPublication = () => calls.some((call) => call.place === place && call.sort === 'publish');
+    const needsTimer = () => isAtStore(place) || isPublication() || isPlainRead();
     if (spec.clock === undefined && isDefaultWait(companion)) {
-      const isPublication = calls.some((call) => call.place === place && call.sort === 'publish');
-      const needsTimer = isAtStore(place) || isPublication || isPlainRead();
-      const isTried = faults.injectedCount === 0 && (!needsTimer || (hasTimer && companion === 'a slow request'));
+      const isTried = faults.injectedCount === 0 && (!needsTimer() || (hasTimer && companion === 'a slow request'));
       return { ...point, faults: isTried ? point.faults : [], isAlone: true };
     }
-    if (tries.length === 0) return point;
+    const hasHadDefaultWait = spec.clock === undefined && context.time?.jumpMs !== undefined;
+    if (hasHadDefaultWait) return { ...point, faults: [] };
     if (companion === undefined) return isPlainRead() ? { ...point, faults: [] } : point;
-    return tries.every(leadsToStatement)
-      ? { ...point, faults: point.faults.filter((fault) => fault !== 'rival') }
-      : point;
+
+    const isNeeded = (fault: FaultName): boolean => {
+      if (fault === 'rival') return tries.length === 0 || !tries.every(leadsToStatement);
+      return fault !== 'time-passes' || spec.clock !== undefined || (faults.injectedCount === 0 && !needsTimer());
+    };
+    /** Such a point is offered only until the first fault, so it must not count for the shape of a run. */
+    const isOnlyDelayed = spec.clock === undefined && point.faults.length === 1 && point.faults[0] === 'time-passes';
+    return { ...point, faults: point.faults.filter(isNeeded), ...(isOnlyDelayed && { isAlone: true }) };
   });
 }

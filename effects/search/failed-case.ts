@@ -34,14 +34,26 @@ export function withoutConsequences(id: string, nodes: readonly Node<Run>[]): re
   return failing.filter((each) => !isExplainedByOther(each)).map(({ node }) => node);
 }
 
-export function failedCase(failure: TreeFailure<Run>, target: string, nodes: readonly Node<Run>[]): CaseResult {
-  const { label: id, run, schedule, count, reproduced } = failure;
+function harmKindOf(id: string, { run }: Node<Run>): string | undefined {
+  const finding = findingFor(id, run);
+  return finding?.harmKind ?? finding?.harm;
+}
+
+/** `announced`: the run of which `found:` has told the user. */
+export function failedCase(
+  failure: TreeFailure<Run>,
+  target: string,
+  nodes: readonly Node<Run>[],
+  announced?: Node<Run>,
+): CaseResult {
+  const { label: id, run, schedule, reproduced } = failure;
   const { harm = '', cause = '', fix = '', effect = null, order, reason } = findingFor(id, run) ?? {};
   const { rule } = parseCaseId(id);
   const mark = effect === null ? null : markOf(effect, order);
   /** A short trace is shown whole if the cause goes through its steps, or if its only fault is a kill. */
   const isRetoldByCause =
     reason?.facts.seen !== undefined || (schedule.length === 1 && run.story.some(({ kind }) => kind === 'crash'));
+  const withSameHarm = nodes.filter((node) => harmKindOf(id, node) === harmKindOf(id, failure));
   const passes = besideNearest(failure, nodes);
   return {
     id,
@@ -62,15 +74,15 @@ export function failedCase(failure: TreeFailure<Run>, target: string, nodes: rea
       cause,
       faults: scheduleText(schedule),
       ...(passes !== undefined && { passes }),
-      schedules: count,
+      schedules: Math.max(1, withSameHarm.length),
       reproduced,
-      others: otherFixesFor(failure, nodes),
+      others: [...otherFixesFor(failure, withSameHarm), ...otherHarmsOf(failure, nodes, announced)],
     },
   };
 }
 
 /**
- * Other schedules may break the same case for a reason that needs another fix. One of them is listed for each such fix,
+ * Other schedules may do the same harm for a reason that needs another fix. One of them is listed for each such fix,
  * and in a system for each edge.
  */
 function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
@@ -90,5 +102,20 @@ function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
     const isFixNew = !knownFixes.has(fix);
     knownFixes.add(fix);
     return [{ cause: seen, fix: isFixNew ? fix : '', faults: scheduleText(node.schedule) }];
+  });
+}
+
+/** One schedule for each other harm that breaks the same case. The announced harm is listed also if only its words differ. */
+function otherHarmsOf(failure: TreeFailure<Run>, nodes: readonly Node<Run>[], announced: Node<Run> | undefined) {
+  const { label } = failure;
+  const shown = findingFor(label, failure.run);
+  const isAnnouncedShown = announced === undefined || findingFor(label, announced.run)?.harm === shown?.harm;
+  const listed = isAnnouncedShown ? [] : [announced];
+  for (const node of nodes.filter(({ run }) => run.broken.includes(label)))
+    if ([failure, ...listed].every((known) => harmKindOf(label, known) !== harmKindOf(label, node))) listed.push(node);
+  return listed.map(({ schedule, run }) => {
+    const { harm = '', cause = '', fix = '', reason } = findingFor(label, run) ?? {};
+    const seen = reason?.code.startsWith('edge/') ? String(reason.facts.seen) : cause;
+    return { harm, cause: seen, fix: fix === shown?.fix ? '' : fix, faults: scheduleText(schedule) };
   });
 }

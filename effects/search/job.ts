@@ -51,6 +51,7 @@ export type Part = {
   | 'isClientLate'
   | 'isOutageLong'
   | 'isPatient'
+  | 'variant'
   | 'sequel'
   | 'isSequelEarly'
 >;

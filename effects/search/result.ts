@@ -165,7 +165,7 @@ const leftOutBy = ({ schedule, run }: Node<Run>, consequence: string): CheckVerd
 
 /** The cases of the rules, the worst rule first. A replay has only those that its saved failures name, and those that fail. */
 function ruleCasesOf(
-  { failures, unconfirmed, unrepeated }: TreeResult<Run>,
+  { failures, unconfirmed, unrepeated, announced }: TreeResult<Run>,
   searched: Searched,
 ): readonly CaseResult[] {
   const { plan, nodes, stop } = searched;
@@ -177,12 +177,14 @@ function ruleCasesOf(
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .map((id) => {
       const failure = failures.find(({ label }) => label === id);
-      if (failure !== undefined) return failedCase(failure, plan.target, nodes);
+      const first = announced.find(({ label }) => label === id);
+      if (failure !== undefined) return failedCase(failure, plan.target, nodes, first);
       const { rule } = parseCaseId(id);
       const open = unconfirmed.find(({ label }) => label === id);
       if (open !== undefined) {
+        const sightings = new Set([open, first ?? open].map(sightingText));
         const why = `It was not confirmed, since ${stop?.why ?? 'no shard has run it again'}`;
-        const verdict = notJudged(`a run failed ${sightingText(open)}. ${why}`);
+        const verdict = notJudged(`a run failed ${[...sightings].join('. Another run failed ')}. ${why}`);
         return { ...plainCase(id, RULE[rule].statement, verdict), ...traceOf(open) };
       }
       const verdict = verdictWithoutFailure(id, searched);

@@ -12,6 +12,7 @@ import { playedSchema } from '../../harness/search/tree.ts';
 import { FAULTS } from '../../properties/results/verdict.ts';
 import { rowSchema } from '../advice/rows.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
+import { CLIENT_VARIANTS } from '../drivers/run-options.ts';
 import { lookedUpSchema } from '../file/lookups.ts';
 import { lastingWriteSchema } from '../history/edges.ts';
 import { gapsSchema } from '../history/gaps.ts';
@@ -54,6 +55,8 @@ export const runSchema = playedSchema.extend({
       harm: z.string(),
       cause: z.string(),
       fix: z.string(),
+      /** Equal for the same harm. Absent if `harm` says no more than that. */
+      harmKind: z.string().optional(),
       /** A replay that reads the affected record at each step may add to the cause. */
       isTraceable: z.boolean().optional(),
       /** What such a replay has seen. */
@@ -105,6 +108,8 @@ export const runSchema = playedSchema.extend({
   hasTwoConsumers: z.boolean().optional(),
   /** A fault has left a request without a clear response, and time can pass before another try. */
   mayAskLater: z.boolean().optional(),
+  /** The variants in which the run would have taken another course. */
+  variants: z.array(z.enum(CLIENT_VARIANTS)).optional(),
   /** The actions or verbs with which its order could go on. */
   sequels: z.array(z.string()).optional(),
   earlySequels: z.array(z.string()).optional(),

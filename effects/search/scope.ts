@@ -78,6 +78,8 @@ function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonl
   addIf(hasWorker(spec), CAN_TELL_CALLERS ? 'no-job' : 'unknown-callers');
   addIf(hasWorker(spec) && !hasReplicas(spec) && !spec.isSystem && CAN_TELL_CALLERS, 'one-consumer');
   addIf(spec.ownServices.some(({ kind }) => kind === 'worker') && hasRedis(spec), 'blocking-pop');
+  addIf(!spec.isSystem, 'older-version', { version: spec.version });
+  addIf(spec.isSystem, 'fixed-orders');
   addIf(!isContained, 'uncontained');
   addIf((spec.guessed ?? []).length > 0, 'guessed');
   addIf(spec.client !== undefined, 'client', { requests: requestsOfClient(spec) });

@@ -36,6 +36,8 @@ export interface SearchOptions extends Required<DriverOptions> {
   readonly budgetMs: number | undefined;
   /** No schedule begins once so many different failures are known. */
   readonly maxFailures: number | undefined;
+  /** True if whoever has ended the search will soon end the process. */
+  readonly isUrgent?: () => boolean;
   readonly progress?: (text: string) => void;
   /** Told of each different failure as soon as it is seen, before it is confirmed. */
   readonly found?: (text: string) => void;
@@ -198,13 +200,16 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
   });
   const progress = new Progress(options, jobs);
   /** Whoever ends the search may not wait long for its report, so neither a run nor the clearing up may hold that back. */
-  const ended = new Promise<undefined>((resolve) => signal?.addEventListener('abort', () => resolve(undefined)));
+  const ended = new Promise<undefined>((resolve) => {
+    if (signal?.aborted === true) resolve(undefined);
+    signal?.addEventListener('abort', () => resolve(undefined));
+  });
   const play = withRenumbering(plan.only ?? [], (...run) => Promise.race([player.play(...run), ended]));
   const isOutOfBudget = () => signal?.reason === BUDGET_USED_UP;
   const clearingMs = spec.installed.some(({ server }) => server !== undefined) ? CLEARING_MS : 0;
   const overdue = ended.then(() => sleep(clearingMs, undefined, { ref: false }));
   const unlessOverdue = <T>(work: Promise<T>) =>
-    progress.hasFailure && !isOutOfBudget() ? Promise.race([work, overdue]) : work;
+    (progress.hasFailure && !isOutOfBudget()) || options.isUrgent?.() === true ? Promise.race([work, overdue]) : work;
   try {
     const { isEnough, seen, played } = progress;
     const following = { isEnough, seen, played, awaitsConfirmations: options.maxFailures !== undefined };

@@ -3,9 +3,12 @@
  * - After a single fault, the client sends a *sequel*: a later action, an abort or an undo. It does so after the background work
  *   that repairs the fault, and also *early*, before that work.
  * - If any request, a sequel too, was left without a clear response, a *patient* client asks again after time has passed.
+ * - The run may have met a choice, such as whether a webhook or a retry comes first. The other choice is a *variant*.
  *
- * Neither counts as a fault. Each has a run of its own, since a retry or an undo could cover up what the fault has left.
+ * None of these counts as a fault. Each has a run of its own, since a retry or an undo could cover up what the fault has left.
  */
+
+import type { ClientVariant } from '../drivers/run-options.ts';
 import type { Play } from './gap-search.ts';
 import type { Part } from './job.ts';
 import { hasPassed, type Run } from './run.ts';
@@ -15,16 +18,26 @@ export async function playWithSequels(part: Part, play: Play): Promise<Run | und
   const { schedule } = part;
   const plain = await play(part);
   if (plain === undefined || !hasPassed(plain) || plain.struck.length < schedule.length) return plain;
+
+  const variants = new Map<ClientVariant, Run>();
+  for (const variant of plain.variants ?? []) {
+    const run = await play({ ...part, variant });
+    if (run === undefined || !hasPassed(run)) return run;
+    variants.set(variant, run);
+  }
   /** After that fault keys and holds may have expired, and it has its own points for the requests that follow. */
-  if (schedule.some(({ fault }) => fault === 'time-passes')) return plain;
+  if (schedule.some(({ fault }) => fault === 'time-passes')) return joined(plain, [plain, ...variants.values()]);
 
   const isPatient = plain.mayAskLater === true;
   const answered = isPatient ? await play({ ...part, isPatient }) : plain;
   if (answered === undefined || !hasPassed(answered)) return answered;
 
-  const runs = [answered];
-  const late = (answered.sequels ?? []).map((sequel): Part => ({ ...part, sequel, isPatient }));
-  const early = (plain.earlySequels ?? []).map((sequel): Part => ({ ...part, sequel, isSequelEarly: true }));
+  const runs = [answered, ...variants.values()];
+  /** A client that goes on must learn the outcome of each accepted request. */
+  const variant = 'a repeat of the accepted request';
+  const sequels = new Set([answered, variants.get(variant)].flatMap((run) => run?.sequels ?? []));
+  const late = [...sequels].map((sequel): Part => ({ ...part, sequel, isPatient, variant }));
+  const early = (plain.earlySequels ?? []).map((sequel): Part => ({ ...part, sequel, isSequelEarly: true, variant }));
   for (const goingOn of schedule.length === 1 ? [...late, ...early] : []) {
     const first = await play(goingOn);
     const needsPatience = !goingOn.isPatient && hasPassed(first) && first?.mayAskLater === true;
@@ -32,6 +45,11 @@ export async function playWithSequels(part: Part, play: Play): Promise<Run | und
     if (run === undefined || !hasPassed(run)) return run;
     runs.push(run);
   }
+  return joined(plain, runs);
+}
+
+/** The plain run, with what these runs have shown. */
+function joined(plain: Run, runs: readonly Run[]): Run {
   return {
     ...plain,
     coveredMs: [plain, ...runs].find(({ coveredMs }) => coveredMs !== undefined)?.coveredMs,

@@ -106,6 +106,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     ...(problem !== undefined &&
       (context.isProblemLate || (isFaultless && unknownTimerReads.length > 0)) && { isProblemLate: true }),
     ...(scheduler.isVirtual && context.unanswered.size > 0 && { mayAskLater: true }),
+    ...(context.openVariants.size > 0 && { variants: [...context.openVariants] }),
     ...(recording.sequels && { sequels: [...recording.sequels] }),
     ...(recording.earlySequels && { earlySequels: [...recording.earlySequels] }),
     ...(context.isGapTooLong && { isGapTooLong: true }),
@@ -295,13 +296,14 @@ function explanationOf(
   const { findings, trace } = explain(spec, history, violations, { root, stderr, replay, scrubbed, usualWrites });
   /** The failures of a system are grouped by the edge of their last fault. */
   const edge = edgeAt(parsePoint(context.faults.injector.played.at(-1)?.at ?? '').place);
-  const harms = findings.map(({ rule, effect, order, harm, cause, fix, reason, isTraceable, seen }) => {
+  const harms = findings.map(({ rule, effect, order, harm, harmKind, cause, fix, reason, isTraceable, seen }) => {
     const facts = Object.entries(reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]);
     return {
       rule,
       effect,
       order,
       harm: scrubbed(harm),
+      ...(harmKind !== undefined && { harmKind: scrubbed(harmKind) }),
       cause: scrubbed(cause),
       fix,
       reason: { code: reason.code, facts: { ...Object.fromEntries(facts), ...(edge && { edge }) } },

@@ -1,15 +1,16 @@
 # Two shipments want the last lamp. Location 3 is the storage zone, and 2 the output zone.
 format: composite-finality/effects
-version: 2
+version: 3
 env:
   TRYTOND_DATABASE__URI: "{database.url}"
   TRYTOND_WEB__LISTEN: "127.0.0.1:{port}"
   TRYTOND_PASSWORD__PASSLIB: passlib.ini
-serve:
-  run: trytond --database shop
-  port: "env:PORT"
-  headers: { Authorization: Basic YWRtaW46ZXhhbXBsZS1wYXNzd29yZA== } # admin:example-password
-database: { kind: postgres, setup: sh seed.sh }
+services:
+  tryton:
+    run: trytond --database shop
+    port: "env:PORT"
+    headers: { Authorization: Basic YWRtaW46ZXhhbXBsZS1wYXNzd29yZA== } # admin:example-password
+  database: { kind: postgres, setup: sh seed.sh }
 limits: { runMs: 90000 } # The setup gets ten times as long, and needs minutes on a busy machine.
 given:
   - call: POST /shop/

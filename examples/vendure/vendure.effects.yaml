@@ -1,10 +1,10 @@
 # Vendure's checkout with Stripe, and a refund of a part of the payment. README.md says what the search finds.
 format: composite-finality/effects
-version: 2
+version: 3
 env: { VENDURE_DISABLE_TELEMETRY: "true" }
-serve: { run: node server.js, port: "env:PORT", headers: { Authorization: "Bearer {session}" } }
-database: { kind: postgres, env: DATABASE_URL, setup: node seed.js }
 services:
+  shop: { run: node server.js, port: "env:PORT", headers: { Authorization: "Bearer {session}" } }
+  database: { kind: postgres, env: DATABASE_URL, setup: node seed.js }
   stripe:
     preset: stripe
     host: api.stripe.com

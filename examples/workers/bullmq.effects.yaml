@@ -1,10 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [STYLE]
-serve: { run: node bullmq-shop.mjs, port: "env:PORT" }
-worker: node bullmq-shop.mjs work
-redis: { env: REDIS_URL }
 services:
+  shop: { run: node bullmq-shop.mjs, port: "env:PORT" }
+  worker: { run: node bullmq-shop.mjs work }
+  queue: { kind: redis, env: REDIS_URL }
   bank: { env: BANK_URL, key: "header:Idempotency-Key" }
 effects:
   charge: { at: bank, do: POST /charges }

@@ -1,10 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [STYLE]
-serve: { run: node graphile-shop.mjs, port: "env:PORT" }
-worker: node graphile-shop.mjs work
-database: { kind: postgres, env: DATABASE_URL, setup: node graphile-shop.mjs migrate }
 services:
+  shop: { run: node graphile-shop.mjs, port: "env:PORT" }
+  worker: { run: node graphile-shop.mjs work }
+  database: { kind: postgres, env: DATABASE_URL, setup: node graphile-shop.mjs migrate }
   bank: { env: BANK_URL, key: "header:Idempotency-Key" }
 effects:
   charge: { at: bank, do: POST /charges }

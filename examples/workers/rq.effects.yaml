@@ -1,10 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [STYLE]
-serve: { run: python3 -B rq_shop.py, port: "env:PORT" }
-worker: python3 -B rq_shop.py work
-redis: { env: REDIS_URL }
 services:
+  shop: { run: python3 -B rq_shop.py, port: "env:PORT" }
+  worker: { run: python3 -B rq_shop.py work }
+  queue: { kind: redis, env: REDIS_URL }
   bank: { env: BANK_URL, key: "header:Idempotency-Key" }
 effects:
   charge: { at: bank, do: POST /charges }

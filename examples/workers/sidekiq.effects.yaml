@@ -1,10 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [STYLE]
-serve: { run: ruby sidekiq_shop.rb, port: "env:PORT" }
-worker: sidekiq --require ./sidekiq_shop.rb --concurrency 2
-redis: { env: REDIS_URL }
 services:
+  shop: { run: ruby sidekiq_shop.rb, port: "env:PORT" }
+  worker: { run: sidekiq --require ./sidekiq_shop.rb --concurrency 2 }
+  queue: { kind: redis, env: REDIS_URL }
   bank: { env: BANK_URL, key: "header:Idempotency-Key" }
 effects:
   charge: { at: bank, do: POST /charges }

@@ -32,6 +32,8 @@ type Replay<Run extends Played> = (schedule: FaultSchedule, number: number) => P
 export class Confirmations<Run extends Played> {
   /** The careful plays that have failed. */
   readonly confirmed: Repeat<Run>[] = [];
+  /** The first plays of which `seen` was told, in that order. */
+  readonly announced: Sighting<Run>[] = [];
   /** What has failed once, and not in the careful play. */
   readonly unrepeated: Sighting<Run>[] = [];
   /** Resolves when all failures that were seen so far have been dealt with. */
@@ -55,7 +57,6 @@ export class Confirmations<Run extends Played> {
     const earlier = this.begun;
     const settled = firstPlay.then((node) => {
       if (node === undefined || !this.hasNewCause(node)) return node;
-      this.options.seen?.(node);
       const confirming = earlier.then(() => (this.hasNewCause(node) ? this.confirm(node) : node));
       this.underway = afterBoth(this.underway, confirming);
       return confirming;
@@ -75,6 +76,8 @@ export class Confirmations<Run extends Played> {
   }
 
   private async confirm(first: Node<Run>): Promise<Node<Run>> {
+    this.announced.push(...first.run.broken.map((label) => ({ ...first, label })));
+    this.options.seen?.(first);
     const again = await this.repeat(first.schedule);
     if (again === undefined) return first;
     const { schedule, run } = again;

@@ -75,6 +75,8 @@ export interface TreeResult<Run extends Played> {
   readonly unconfirmed: readonly Sighting<Run>[];
   /** The first plays whose failure did not happen again. `levels` has the later plays in their place. */
   readonly unrepeated: readonly Sighting<Run>[];
+  /** The first plays of which `seen` was told, in that order. */
+  readonly announced: readonly Sighting<Run>[];
 }
 
 export async function searchTree<Run extends Played>(options: TreeOptions<Run>): Promise<TreeResult<Run>> {
@@ -82,7 +84,8 @@ export async function searchTree<Run extends Played>(options: TreeOptions<Run>):
   const tree = new TreeStrategy(driver, options);
   const failures = await driver.search(tree);
   const unconfirmed = tree.firstSightings.filter(({ label }) => !failures.some((each) => each.label === label));
-  return { levels: tree.levels, failures, unconfirmed, unrepeated: tree.confirmations.unrepeated };
+  const { unrepeated, announced } = tree.confirmations;
+  return { levels: tree.levels, failures, unconfirmed, unrepeated, announced };
 }
 
 class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<Run>> {

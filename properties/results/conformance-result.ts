@@ -49,8 +49,10 @@ export const caseResultSchema = z.object({
         .tuple([z.int(), z.int()])
         .describe('How many runs of that schedule failed, and how many there were.'),
       others: z
-        .array(z.object({ cause: z.string(), fix: z.string(), faults: z.string() }))
-        .describe('Causes of the same harm that need another fix, each with its first schedule.'),
+        .array(z.object({ harm: z.string().optional(), cause: z.string(), fix: z.string(), faults: z.string() }))
+        .describe(
+          'Causes that need another fix, and other harms, each with its first schedule. Only another harm has `harm`.',
+        ),
       reactions: z
         .object({ model: z.string(), program: z.string() })
         .optional()

@@ -58,6 +58,7 @@ export function isSameCause(example: Failure, { evidence, explanation: b }: Fail
   const a = example.explanation;
   /** A search for effects gives one id to all rules that one schedule breaks. */
   if (evidence.finding !== undefined && evidence.id !== null && evidence.id === example.evidence.id) return true;
+  if (evidence.finding !== undefined && a.harm !== b.harm) return false;
   if (partingOf(evidence) !== undefined && partingOf(evidence) === partingOf(example.evidence)) return true;
   /** All exceptions get the same advice. */
   if (a.code === b.code && a.code?.endsWith('/throws') === true) return a.harm === b.harm;

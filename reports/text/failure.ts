@@ -145,7 +145,11 @@ function alike({ example, others }: Cause, isVerbose: boolean): string | null {
     check.suite === 'cases' ? check.name : check.suite === 'schedules' ? `schedule ${id}` : label,
   );
   const lead = more === 0 ? 'the same in' : `${grouped(more)} more ${more === 1 ? 'fails' : 'fail'} in the same way:`;
-  return `${lead} ${some([...new Set(names)], MAX.names, isVerbose)}`;
+  /** One schedule of `test effects` may do several harms. */
+  const harms = new Set(others.flatMap(({ evidence }) => evidence.finding?.harm ?? []));
+  harms.delete(example.evidence.finding?.harm ?? '');
+  const otherHarms = harms.size === 0 ? '' : ` (${[...harms].join('; ')})`;
+  return `${lead} ${some([...new Set(names)], MAX.names, isVerbose)}${otherHarms}`;
 }
 
 /** The harm of a counterexample that is found during the run. The result has the shortest schedule. */

@@ -13,6 +13,7 @@ import { formOfFile, shortDigest } from '../fingerprints/test-form.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, filesOf, integerFrom } from '../inputs/documents.ts';
+import { isBeingTerminated } from '../interrupt.ts';
 import { notice } from '../notices.ts';
 import { EFFECTS, type EffectsPlan, type EffectsResult, type EffectsSpec, type SavedFailure } from '../roles.ts';
 import { concealing } from '../secrets.ts';
@@ -106,6 +107,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
         here,
         jobs,
         signal,
+        isUrgent: isBeingTerminated,
         budgetMs,
         maxFailures,
         part: shard ?? undefined,

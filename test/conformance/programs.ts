@@ -70,7 +70,12 @@ function commandOf(batch: string, stem: string, ...words: readonly (string | num
 export async function targetOf({ role, batch, name }: Program, world: string): Promise<[string, ConformanceOptions]> {
   if (role !== 'agent') return [`stdio:${commandOf(batch, role, name)}`, {}];
   const port = await freePort();
-  const commands = { startCmd: commandOf(batch, role, name, port, world), probe: commandOf(batch, 'probe', world) };
+  /** Two requests must reach this agent within one of its calls, which the harness cannot hold. A busy machine needs a long call for that. */
+  const pace = name === 'open-call-overlooked' ? 'WORLD_LATENCY_MS=3000 ' : '';
+  const commands = {
+    startCmd: `${pace}${commandOf(batch, role, name, port, world)}`,
+    probe: `${pace}${commandOf(batch, 'probe', world)}`,
+  };
   const asked = { yesSandbox: true, order: 'Order 100 screws', headers: ['Authorization: Bearer buyer'] };
   return [`http://127.0.0.1:${port}`, { ...commands, ...asked }];
 }

@@ -6,6 +6,8 @@ import { FILE } from '../../effects/advice/file-causes.ts';
 
 /** Each runs faulty programs, names their reasons, and runs their repaired twins. */
 const WITH_TWINS = [
+  'promises/jobs.full',
+  'promises/reservations.full',
   '../examples/a2a/buyer.slow',
   'answers.full',
   'causes.full',

@@ -62,9 +62,10 @@ test('only the selected faults are played, and a pass names that, and keeps gene
     expect.stringMatching(/^timeouts, leases and keys that run out/),
     'all faults but reply-lost, down',
   ]);
-  expect(result.search?.notSeen?.slice(0, 3)).toEqual([
+  expect(result.search?.notSeen?.slice(0, 4)).toEqual([
     { code: 'timers', facts: {}, isGeneral: false },
     { code: 'selected-faults', facts: { faults: 'reply-lost, down' }, isGeneral: false },
+    { code: 'older-version', facts: { version: '1' }, isGeneral: false },
     { code: 'mocks', facts: { services: 'bank', are: 'is' }, isGeneral: true },
   ]);
 });

@@ -13,6 +13,7 @@ import { LEAK } from './leak.ts';
 import { OVERSOLD } from './oversold.ts';
 import { PAYLOAD } from './payload.ts';
 import { PHANTOM } from './phantom.ts';
+import { PROMISE } from './promise.ts';
 import { REPLAY } from './replay.ts';
 import { SUCCESS } from './success.ts';
 import { WORKS } from './works.ts';
@@ -26,6 +27,7 @@ export const RULE = {
   'EFFECT-HINT': HINT,
   'EFFECT-EXCLUSIVE': EXCLUSIVE,
   'EFFECT-ACK': ACK,
+  'EFFECT-PROMISE': PROMISE,
   'EFFECT-BOOKS': BOOKS,
   'EFFECT-OVERSOLD': OVERSOLD,
   'EFFECT-INVARIANT': INVARIANT,

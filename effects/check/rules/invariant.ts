@@ -19,7 +19,7 @@ import {
   wasRefused,
 } from '../../history/history.ts';
 import { isNothing, oneLine } from '../../history/records.ts';
-import { isBalanced, isComplete, movesOf } from '../../history/sums.ts';
+import { isBalanced, isComplete, isDecimal, movesOf } from '../../history/sums.ts';
 import { namesOf } from '../counting.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 
@@ -49,6 +49,14 @@ function isDue(invariant: Invariant, history: History): boolean {
   return wasReadAt('start') && isLastForEveryCustomer(unchangedAfter, history);
 }
 
+/** Ids and times differ from run to run, although the harm is the same. They are strings with digits, or are known by their names. */
+function withoutIds(value: unknown): unknown {
+  if (typeof value === 'string') return isDecimal(value) ? value : value.replace(/[\w-]*\d[\w-]*/g, '');
+  if (typeof value !== 'object' || value === null) return value;
+  const telling = Object.entries(value).filter(([name]) => !/(^id|_id|Id|^at|_at|At)$/.test(name));
+  return telling.map(([, each]) => withoutIds(each));
+}
+
 const shown = (value: unknown): string => excerpt(oneLine(value));
 
 /**
@@ -62,9 +70,11 @@ function violationOf(invariant: Invariant, history: History): RuleViolation | un
   const [end, idle] = [snapshotAt('end', history), snapshotAt('idle', history)];
   const snapshot = [end, idle].find((each) => valuesIn(each, invariant).some(isWrong));
   if (snapshot === undefined) return undefined;
-  const now = shown(valuesIn(snapshot, invariant).find(isWrong));
+  const wrong = valuesIn(snapshot, invariant).find(isWrong);
+  const now = shown(wrong);
+  const harmKind = excerpt(oneLine(withoutIds(wrong)));
   const violation = { name, text: `the invariant ${name} is broken`, seenIn: snapshot === end ? undefined : snapshot };
-  if (action === undefined) return { ...violation, text: `${violation.text}: it finds ${now}` };
+  if (action === undefined) return { ...violation, text: `${violation.text}: it finds ${now}`, harmKind };
   return { ...violation, seen: { code: 'invariant/changed', facts: { action, before: shown(initial), now } } };
 }
 
@@ -86,6 +96,7 @@ function violationOfSum(sum: Invariant, history: History): RuleViolation | undef
   return {
     name: sum.name,
     text: `the sum ${sum.name} began as ${first.value}, and ended as ${last.value}`,
+    harmKind: `off by ${Number((Number(last.value) - Number(first.value)).toPrecision(9))}`,
     movedAt: moves.flatMap(({ at = [], from, to }) => (from === to ? [] : at)),
     seen: { code: 'invariant/sum', facts: { terms: terms.join('; ') } },
   };

@@ -106,8 +106,9 @@ const DIALECT: Dialect = {
   },
 };
 
+/** The card names `PATH`. A client that reads no card posts to the URL that it is given. */
 const methods = (verb: Verb, names: readonly string[], by?: string) =>
-  names.map((method) => routeFrom(verb, { call: `POST ${PATH}`, when: { method }, by }));
+  [PATH, '/'].flatMap((path) => names.map((method) => routeFrom(verb, { call: `POST ${path}`, when: { method }, by })));
 
 export const A2A: Preset = {
   dialect: DIALECT,

@@ -1,12 +1,12 @@
 /** The batches of known faults: which faults each has, and how to run a faulty program or its repaired twin. */
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { FaultName } from '../../../harness/search/faults.ts';
 import { type EffectsOptions, type EffectsTested, testEffects } from '../../../runs/library/effects.ts';
 import { inCorpus } from '../../corpus.ts';
 import { fileAt, twin as withFixed } from '../clock/files.ts';
-import { EXAMPLES, installExamples, installIn } from '../examples.ts';
+import { EXAMPLES, exampleInVersion2, installExamples, installIn } from '../examples.ts';
 import { fileOf, only } from '../tested.ts';
 import { QUEUES, shopOnQueue } from '../workers/files.ts';
 
@@ -127,7 +127,7 @@ const WRONG_JOBS = [
   { queue: 'graphile', fault: 'rival', rule: 'SAGA-SUCCESS.charge' },
 ];
 
-/** The wrong job on each queue of examples/workers. A fault is named `QUEUE` or `QUEUE/clock`. */
+/** The wrong job on each queue of examples/workers. A fault is named `QUEUE`, or `QUEUE/clock`, which has version 2 of the file. */
 export const QUEUE_JOBS: Batch = {
   folder: 'queues',
   faults: WRONG_JOBS.flatMap(({ queue, fault, rule }) =>
@@ -136,7 +136,9 @@ export const QUEUE_JOBS: Batch = {
   prepare: () => installIn(QUEUES),
   programOf(name, twin) {
     const [queue = '', clock] = name.split('/');
-    return { file: shopOnQueue(queue, twin === 'faulty' ? 'wrong' : 'right', clock ? { clock: '1h' } : {}) };
+    return {
+      file: shopOnQueue(queue, twin === 'faulty' ? 'wrong' : 'right', clock ? { clock: '1h' } : {}, clock ? 2 : 3),
+    };
   },
 };
 
@@ -193,11 +195,19 @@ export const VENDURE: Batch = {
   isOnlyContained: true,
 };
 
-/** Tryton has no repaired twin. A fault is named after its file in examples/tryton. */
+/** Tryton has no repaired twin. A fault is named after its file in examples/tryton, with `/2` for version 2 of that file. */
 export const TRYTON: Batch = {
   folder: 'tryton',
-  faults: [{ name: 'close', rules: ['EFFECT-INVARIANT.closed-stock-is-right'], search: { only: 'rival' } }],
-  programOf: (name) => ({ file: join(ROOT, `examples/tryton/${name}.effects.yaml`) }),
+  faults: ['close', 'close/2'].map((name) => ({
+    name,
+    rules: ['EFFECT-INVARIANT.closed-stock-is-right'],
+    search: { only: 'rival' },
+  })),
+  programOf: (name) => ({
+    file: name.endsWith('/2')
+      ? exampleInVersion2(`tryton/${dirname(name)}`)
+      : join(ROOT, `examples/tryton/${name}.effects.yaml`),
+  }),
 };
 
 /** Puts the ports of the batch's servers into a file or a schedule. */

@@ -85,3 +85,18 @@ test('the /authorize of OAuth is no hold', async () => {
   expect(Object.keys(actions)).toEqual(['payments', 'capture']);
   expect(actions.capture?.after).toBe('payments');
 });
+
+test('a hold that a verb of the collection makes is captured and canceled by its id', async () => {
+  const step = post({}, { depositId: 'd1', status: 'any' });
+  const { authorize, capture, cancel, refund } = await actionsOf({
+    '/deposits/authorize': post({ amount: 50 }, { depositId: 'd1', status: 'authorized' }),
+    ...Object.fromEntries(['capture', 'cancel', 'refund'].map((verb) => [`/deposits/{depositId}/${verb}`, step])),
+  });
+  const [[kept, source] = []] = Object.entries(authorize?.keep ?? {});
+  expect(source).toBe('/depositId');
+  expect([capture, cancel, refund]).toMatchObject([
+    { call: `POST /deposits/{${kept}}/capture`, after: 'authorize' },
+    { call: `POST /deposits/{${kept}}/cancel`, after: 'authorize' },
+    { after: 'capture' },
+  ]);
+});

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { EffectsFile } from '../../../runs/roles.ts';
 import { fileAt } from '../clock/files.ts';
+import { exampleInVersion2 } from '../examples.ts';
 
 export const PROGRAMS = fileURLToPath(new URL('programs', import.meta.url));
 export const QUEUES = join(PROGRAMS, '../../../../examples/workers');
@@ -70,9 +71,14 @@ export const CLOCKS = [
   ['with a clock', { clock: '1h' }],
 ] as const;
 
-/** A file of examples/workers. */
-export const shopOnQueue = (queue: string, STYLE: 'right' | 'wrong', more: Partial<EffectsFile>): EffectsFile => ({
-  ...fileAt(pathOfQueue(queue)),
+/** A file of examples/workers, by default in its older form. */
+export const shopOnQueue = (
+  queue: string,
+  STYLE: 'right' | 'wrong',
+  more: Partial<EffectsFile>,
+  version: 2 | 3 = 2,
+): EffectsFile => ({
+  ...(version === 2 ? exampleInVersion2(`workers/${queue}`) : fileAt(pathOfQueue(queue))),
   passEnv: [],
   env: { STYLE },
   ...more,

@@ -16,6 +16,6 @@ const ROWS = CLOCKS.toReversed().flatMap(([label, clock]) =>
 );
 
 test.each(sampleOf(ROWS, ROWS.length))('the right job on %s passes every single fault %s', async (queue, _, clock) => {
-  const { exitCode, text } = await tested(shopOnQueue(queue, 'right', clock), { jobs: 4 });
+  const { exitCode, text } = await tested(shopOnQueue(queue, 'right', clock, 3), { jobs: 4 });
   expect(exitCode, text).toBe(0);
 });

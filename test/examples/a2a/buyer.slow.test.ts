@@ -3,7 +3,9 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { exampleInVersion2 } from '../../effects/examples.ts';
 import { failedIn, only, reasonIn, tester } from '../../effects/tested.ts';
+import { fullTest } from '../../level.ts';
 import { sizeOf } from '../../search.ts';
 
 const cwd = fileURLToPath(new URL('../../../examples/a2a/buyer', import.meta.url));
@@ -25,4 +27,9 @@ it('the client that keeps it holds', async () => {
   const { exitCode, text } = await tested({ ...buyer('careful'), ...faults });
   expect(exitCode, text).toBe(0);
   expect(text).not.toContain('never canceled');
+});
+
+fullTest('version 2 of the file finds the same', async () => {
+  const { result, text } = await tested({ ...exampleInVersion2('a2a/buyer/buyer'), ...only('task-stalls') });
+  expect(failedIn(result), text).toEqual(['SAGA-LEAK.order']);
 });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { appendLine, readLines } from './store.mjs';
 
-const LATENCY_MS = 200;
+const LATENCY_MS = Number(process.env.WORLD_LATENCY_MS ?? 200);
 const LOOKUP_MS = 40;
 export const CALL_MS = LATENCY_MS + 100;
 

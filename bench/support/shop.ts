@@ -1,5 +1,5 @@
 /**
- * The row of `npm run bench -- effects` that searches the wrong form of examples/shop, beside release 0.7.0. Both run at once, and so
+ * The rows of `npm run bench -- effects` that search examples/shop, beside release 0.8.0. Both run at once, and so
  * under the same load. It needs PostgreSQL, RabbitMQ and Python.
  */
 import { execFile } from 'node:child_process';
@@ -7,21 +7,20 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { FAULT_NAMES } from '../../harness/search/faults.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { rounded } from './applications.ts';
 import { buildOfCommit, buildOfWorkingTree, type Side } from './builds.ts';
 
-const RELEASE = '57b791fc';
-/** The release lets no time pass in this file. */
-const COMMON_FAULTS = FAULT_NAMES.filter((fault) => fault !== 'time-passes').join();
+const RELEASE = 'e59c3cc5';
 
-async function searched({ command }: Side, work: string) {
+type Style = 'right' | 'wrong';
+
+async function searched({ command }: Side, work: string, STYLE: Style) {
   const timed = [resolve('bench/support/processor-time.py'), process.execPath, command];
-  const search = ['test', 'effects', resolve('examples/shop/shop.effects.yaml'), '--only', COMMON_FAULTS];
+  const search = ['test', 'effects', resolve('examples/shop/shop.effects.yaml')];
   const options = {
     cwd: mkdtempSync(join(work, 'side-')),
-    env: { ...process.env, STYLE: 'wrong' },
+    env: { ...process.env, STYLE },
     maxBuffer: 2 ** 26,
   };
   const began = performance.now();
@@ -32,11 +31,11 @@ async function searched({ command }: Side, work: string) {
   return { ran, failed, processorSeconds, seconds: rounded((performance.now() - began) / 1000) };
 }
 
-export async function wrongShop(built: string | undefined) {
+export async function shop(style: Style, built: string | undefined) {
   const work = mkdtempSync(join(tmpdir(), 'effects-bench-'));
   try {
     const [theirs, ours] = [buildOfCommit(RELEASE, work, built), buildOfWorkingTree()];
-    const [release, now] = await Promise.all([searched(theirs, work), searched(ours, work)]);
+    const [release, now] = await Promise.all([searched(theirs, work, style), searched(ours, work, style)]);
     return { release, now, percent: Math.round((100 * now.processorSeconds) / release.processorSeconds) };
   } finally {
     rmSync(work, { recursive: true, force: true });

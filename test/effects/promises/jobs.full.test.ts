@@ -1,0 +1,40 @@
+/** An accepted job is done, or leaves a trace. */
+import { expect, test } from 'vitest';
+import { flat, reasonIn, tester } from '../tested.ts';
+import { HERE, reported } from './files.ts';
+
+const { tested } = tester();
+const OUTAGE = { only: 'down', jobs: 1 };
+const API = { run: 'node jobs.mjs', port: 'env:PORT' };
+const BOOKS = { payout: { call: 'GET /payouts/{order}', state: '/state', stands: ['done'], gone: ['failed'] } };
+
+function server(env: object, services: object = {}) {
+  const file = reported('one-process');
+  return { ...file, cwd: HERE, env: { DATA: '{dir}', ...env }, services: { ...file.services, api: API, ...services } };
+}
+
+test.each(['1', '5'])(
+  'a job that vanishes after %s tries fails, and passes if a book shows it as failed',
+  async (TRIES) => {
+    const vanished = await tested({ ...server({ TRIES }), books: BOOKS }, OUTAGE);
+    expect(reasonIn(vanished.result, 'SAGA-SUCCESS.payout'), vanished.text).toBe('job/vanished');
+    const marked = await tested({ ...server({ TRIES, MARKS: '1' }), books: BOOKS }, OUTAGE);
+    expect([marked.exitCode, marked.result.oddities], marked.text).toEqual([0, []]);
+  },
+);
+
+test('a vanished job is only a warning beside a store whose dead letters cannot be read', async () => {
+  const api = { ...API, run: `redis-cli -u $QUEUE_URL set started 1 && ${API.run}` };
+  const { exitCode, text } = await tested(
+    server({ TRIES: '5' }, { api, queue: { kind: 'redis', env: 'QUEUE_URL' } }),
+    OUTAGE,
+  );
+  expect([exitCode, flat(text)]).toEqual([0, expect.stringContaining('cannot read the dead letters of queue')]);
+});
+
+test('the cause of a stuck saga is the call that always fails', async () => {
+  const file = server({ TRIES: '1000', BANK_URL: '{bank.url}/closed' }, { bank: API });
+  const { exitCode, text } = await tested({ ...file, effects: {}, books: BOOKS }, OUTAGE);
+  const cause = /Cause api sent POST \/closed\/payouts to bank, which answered 503 in every try/;
+  expect([exitCode, flat(text)]).toEqual([1, expect.stringMatching(cause)]);
+});
