@@ -7,6 +7,7 @@
  */
 import { hasWorker, isFirst, isInverse, isRead, type Spec } from '../file/spec.ts';
 import { type CallEvent, callsIn, changesIn, type Event } from '../history/events.ts';
+import { sentAt, timeOf } from '../history/time.ts';
 import type { Account } from './accounts.ts';
 import { type Observed, violatedBySaga } from './monitors.ts';
 
@@ -21,11 +22,15 @@ const PROPERTIES = Object.keys(WARNINGS) as (keyof typeof WARNINGS)[];
 const BEGIN = 'begin';
 const COMMIT = 'commit';
 
+const sendingTimeOf = (event: Event): number => (event.type === 'call' ? sentAt(event) : timeOf(event));
+
 export function luckIn(account: Account, spec: Spec): readonly string[] {
   const { effect, events } = account;
   if (effect.atLeastOnce === true) return [];
   const takesKeys = spec.services.some(({ name, key }) => name === effect.at && key !== undefined);
-  const observations = [...observationsOf(events, takesKeys), ...reportedEndOf(account, spec)];
+  /** A call that the harness has held is recorded after its retry, although the program had given it up before. */
+  const asSent = spec.isSystem ? events.toSorted((a, b) => sendingTimeOf(a) - sendingTimeOf(b)) : events;
+  const observations = [...observationsOf(asSent, takesKeys), ...reportedEndOf(account, spec)];
   const violated = violatedBySaga(PROPERTIES, [BEGIN, COMMIT], observations);
 
   /** A fallback to another route rightly has another key. */
@@ -35,9 +40,9 @@ export function luckIn(account: Account, spec: Spec): readonly string[] {
   return warned.map((id) => `${effect.name} ${WARNINGS[id]} (${id})`);
 }
 
-/** The end of the saga, if the program has reported an outcome. A worker that has given its job up has reported none. */
+/** The end of the saga, if the program has reported an outcome. A program that has given its job up has reported none. */
 function reportedEndOf({ expected }: Account, spec: Spec): readonly Observed[] {
-  const mayHaveGivenUp = expected === 'settled' && hasWorker(spec);
+  const mayHaveGivenUp = expected === 'settled' && (hasWorker(spec) || (spec.isSystem && spec.server !== undefined));
   if (expected === 'open' || mayHaveGivenUp) return [];
   return [[{ type: 'saga.closed', state: expected === 'gone' ? 'compensated' : 'success' }]];
 }

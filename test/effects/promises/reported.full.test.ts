@@ -1,11 +1,15 @@
 /** Small programs with the causes of public bug reports. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { text as textOf } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
 import { NOTICES } from '../../../runs/notices.ts';
+import { COMMAND } from '../../command.ts';
 import { sizeOf } from '../../search.ts';
 import { failedIn, flat, tester } from '../tested.ts';
 import { reported } from './files.ts';
 
-const { tested } = tester();
+const { tested, written, folder } = tester();
 
 test.each([
   ['tcc', 'time-passes', 'EFFECT-PROMISE.stock', '"expires.hold" of the service warehouse'],
@@ -19,6 +23,7 @@ test.each([
   const faults = sizeOf({ sample: { only: `${only},repeat` }, whole: {} });
   const twin = await tested(reported(name, 'right'), { ...faults, jobs: 1 });
   expect(twin.exitCode, twin.text).toBe(0);
+  expect(twin.text).not.toContain('SAGA-UNKNOWN');
 });
 
 test('a report has both the sum that grows and the one that shrinks', async () => {
@@ -43,6 +48,14 @@ test.each([false, true])('the harm that was announced is in the report (interrup
   const { text } = await tested(reported('two-harms'), { only: 'repeat,down,late', jobs: 1, signal: end.signal });
   expect(announced).toHaveLength(1);
   expect(flat(text)).toContain(announced[0]);
+});
+
+test('a search that has found nothing yet has a result after SIGTERM', async () => {
+  const args = ['test', 'effects', written(reported('dropped', 'right')), '--yes-sandbox', '--jobs', '1'];
+  const search = spawn(process.execPath, [...COMMAND, ...args], { cwd: folder });
+  search.stderr.on('data', (data) => !search.killed && String(data).includes('depth 1') && search.kill('SIGTERM'));
+  const [report, [code]] = await Promise.all([textOf(search.stdout), once(search, 'exit')]);
+  expect([code, flat(report)]).toEqual([130, expect.stringContaining('the run was interrupted')]);
 });
 
 test('the mock of an agent answers at the URL that the program is given', async () => {
