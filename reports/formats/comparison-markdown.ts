@@ -10,6 +10,9 @@ import { literal, markdownTable } from './markdown-text.ts';
 const MAX_ROWS = 25;
 const MAX_STEPS = 80;
 
+const USUAL_FAULTS =
+  'The usual faults are crashes of the coordinator and of children, outages of the log, and lost replies from the log.';
+
 function changeSection(facts: readonly Named[]): readonly string[] {
   const named = (fact: string): string =>
     `<code>${literal(String(facts.find(({ name }) => name === fact)?.value))}</code>`;
@@ -32,6 +35,7 @@ function claimsSection(facts: readonly Named[]): readonly string[] {
     '#### The claims',
     ...markdownTable(['claim', 'says', 'answer', 'scope'], claims, MAX_ROWS),
     ...notes.flatMap(([label = '', text = '']) => ['', `**${literal(label)}:** ${literal(text)}`]),
+    ...([...claims, ...notes].flat().some((cell) => cell.includes('the usual faults')) ? ['', USUAL_FAULTS] : []),
   ];
 }
 
