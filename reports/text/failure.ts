@@ -10,6 +10,8 @@ import { type Paint, roomIn } from '../paint.ts';
 import { indented, labelled, wrapped } from './layout.ts';
 
 const LABEL = 8;
+/** A longer step overflows its column, and does not widen the other lines. */
+const WIDEST_COLUMN = 100;
 const widthOf = (paint: Paint): number => roomIn(paint, 0, 120);
 /** Without --verbose. */
 const MAX = { causes: 3, headlines: 10, seen: 3, rules: 8, names: 6 };
@@ -42,10 +44,13 @@ export function stepLines(
   beside?: SecondColumn,
 ): readonly string[] {
   const margin = String(steps.at(-1)?.number).length + 4;
-  const leftWidth =
-    beside && Math.max(...[beside.titles[0], ...steps.map(({ text }) => text)].map((text) => oneLine(text).length));
+  const leftWidths =
+    beside === undefined
+      ? []
+      : [beside.titles[0], ...steps.map(({ text }) => text)].map((text) => oneLine(text).length);
+  const leftWidth = Math.max(0, ...leftWidths.filter((width) => width <= WIDEST_COLUMN));
   const inColumns = (left: string, right = ''): string =>
-    `${oneLine(left).padEnd(leftWidth ?? 0)}  ${oneLine(right)}`.trimEnd();
+    `${oneLine(left).padEnd(leftWidth)}  ${oneLine(right)}`.trimEnd();
   const lines = steps.flatMap(({ number, text, isMarked }, index) =>
     labelled(
       `${isMarked ? '>' : ' '} ${String(number).padStart(margin - 4)}`,
