@@ -36,7 +36,7 @@ function arrowsOf(transition: TransitionChange): readonly Arrow[] {
   const arrow = (target: string, word: string, age: Arrow['age']): Arrow => ({
     from,
     to: target,
-    label: `${word}: ${triggerText(transition)}`,
+    label: `(${word}) ${triggerText(transition)}`,
     age,
   });
   const arrows =
@@ -50,7 +50,7 @@ function arrowsOf(transition: TransitionChange): readonly Arrow[] {
 function boxLines(state: string, transitions: readonly TransitionChange[]): readonly string[] {
   const inside = transitions.filter((each) => each.from === state && each.to === '');
   const lineOf = (each: TransitionChange): string =>
-    `${each.change === 'redirected' ? 'now' : each.change}: ${triggerText(each)}${each.actions === '' ? '' : ` / ${newActions(each)}`}`;
+    `(${each.change === 'redirected' ? 'now' : each.change}) ${triggerText(each)}${each.actions === '' ? '' : ` / ${newActions(each)}`}`;
   return [state, ...inside.map(lineOf)].map((line) => mermaidLabel(line, LONGEST_LABEL));
 }
 
@@ -63,7 +63,7 @@ function diagramOf(transitions: readonly TransitionChange[]): readonly string[] 
     'flowchart LR',
     ...states.map((state) => {
       const [name, ...lines] = boxLines(state, transitions);
-      return `  ${idOf(state)}("${[`<b>${name}</b>`, ...lines].join('<br>')}")`;
+      return `  ${idOf(state)}("${[`<b>${name}</b>`, ...lines].join('<br><br>')}")`;
     }),
     ...arrows.map(
       ({ from, to, label, age }) =>
