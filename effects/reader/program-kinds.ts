@@ -11,7 +11,7 @@ interface ProgramKind {
   readonly description: string;
   /** The fields of the file that do nothing beside it, each with its remedy. */
   readonly idle: Readonly<Partial<Record<keyof Spec, string>>>;
-  check(spec: Spec, problem: Problem): void;
+  check(spec: Spec, problem: Problem, isOfHooks: boolean): void;
 }
 
 const SCRIPT: ProgramKind = {
@@ -38,9 +38,9 @@ const SERVICE: ProgramKind = {
   title: 'service',
   description: 'a service',
   idle,
-  check(spec, problem) {
+  check(spec, problem, isOfHooks) {
     const { run, port } = spec.server ?? {};
-    checkServer(spec, problem);
+    checkServer(spec, problem, isOfHooks);
     problem(
       run !== undefined && port === undefined && !run.includes('{port}'),
       [spec.kind],
@@ -64,9 +64,9 @@ export const PROGRAM_KINDS: Readonly<Record<SubjectKind, ProgramKind>> = {
   mcp: MCP_SERVER,
 };
 
-function checkServer(spec: Spec, problem: Problem): void {
+function checkServer(spec: Spec, problem: Problem, isOfHooks: boolean): void {
   const { kind, server: { run, url } = {} } = spec;
-  const hasActions = spec.actions.length > 0 || spec.client !== undefined;
+  const hasActions = isOfHooks || spec.actions.length > 0 || spec.client !== undefined;
   problem(spec.keyForm !== undefined && spec.key === undefined, ['keyForm'], 'No key is sent.', 'Add "key".');
   const here = spec.isSystem ? ['services', spec.ownServices[0].name] : [kind];
   checkSigning(spec.server?.sign ?? {}, [...here, 'sign'], problem);

@@ -175,7 +175,7 @@ function checkSubject(spec: Spec, problem: Problem, isOfHooks: boolean): void {
       `"${member}" would do nothing beside ${spec.isSystem ? PROGRAM_KINDS[kind].description : `"${kinds[0] ?? 'actions'}"`}.`,
       remedy,
     );
-  if (kinds.length > 0) check(spec, problem);
+  if (kinds.length > 0) check(spec, problem, isOfHooks);
 }
 
 const hasOnlyCommands = (spec: Spec): boolean =>

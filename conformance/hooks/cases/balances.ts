@@ -95,7 +95,11 @@ class BalanceCase {
     return Interrupter.of(trial, {
       hook: write,
       checks: 'no call',
-      ready: () => this.newStory(write),
+      ready: async () => {
+        const order = await this.newStory(write);
+        if (write === 'post' || write === 'release') await this.reserveForBystander();
+        return order;
+      },
       otherOrder: (hook) => account.readyFor(hook === kitHookOf(write) ? write : (hook as Write)),
       conclude: (attempt) => this.conclude(write, attempt),
     });
@@ -121,6 +125,7 @@ class BalanceCase {
     for (const restarts of trial.canKill ? [false, true] : [false]) {
       account.amount += 2;
       const order = await account.finish(kitHookOf(write), await this.newStory(write));
+      await this.reserveForBystander();
       if (restarts) await trial.driver.kill();
       await trial.driver.ask(kitHookOf(write), order);
       await this.check(write, restarts ? `a ${write} that was repeated after a restart` : `a repeated ${write}`, order);
@@ -129,7 +134,9 @@ class BalanceCase {
 
   private async meetCallsOutOfOrder(): Promise<void> {
     const { trial, account } = this;
-    const unreserved = await account.finish('release', await this.newStory('reserve'));
+    const unreserved = await this.newStory('reserve');
+    await this.reserveForBystander();
+    await account.finish('release', unreserved);
     await this.check('release', 'a release without a hold', unreserved);
     const lateReserves: readonly (readonly [blamed: Write, what: string, readyFor: Write, end: HookName])[] = [
       ['reserve', 'a reserve that was repeated after its post', 'post', 'post'],
@@ -148,6 +155,11 @@ class BalanceCase {
     this.trial.driver.beginStory();
     this.account.inLedger = newAccount();
     return this.account.readyFor(write);
+  }
+
+  /** A guard such as `reserved >= amount` hides a second release, unless another order of the account has a reservation too. */
+  private async reserveForBystander(): Promise<void> {
+    if (this.trial.canReserve) await this.account.plain('reserve');
   }
 
   /** Checks the balance. Without a ledger, the open reservations then give their funds back for the next orders. */

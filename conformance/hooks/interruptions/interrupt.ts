@@ -69,7 +69,7 @@ async function rivalsOf(
 /** The paused call goes on once its rivals have ended, or wait for it. */
 async function race(
   { driver }: HooksTrial,
-  call: Call,
+  open: Promise<Answered>,
   pause: Pause,
   planned: readonly Call[],
   handling: Handling,
@@ -83,12 +83,10 @@ async function race(
   const racing = Promise.all(planned.map(ask)).finally(() => {
     haveRivalsEnded = true;
   });
-  const resumed = pause
-    .untilOthersWait(() => haveRivalsEnded)
-    .finally(() => pause.resume())
-    .then((): Call => (haveRivalsEnded ? call : (planned[0] ?? call)));
-  const [rivals, lastWriter] = await Promise.all([racing, resumed]);
-  return { rivals, lastWriter };
+  const resumed = pause.untilOthersWait(() => haveRivalsEnded).finally(() => pause.resume());
+  const [rivals, called] = await Promise.all([racing, open, resumed]);
+  const last = rivals.reduce((latest, each) => ((each.endedAt ?? 0) > (latest.endedAt ?? 0) ? each : latest), called);
+  return { rivals, lastWriter: [last.hook, last.order] };
 }
 
 async function kill({ driver }: HooksTrial, pause: Pause): Promise<void> {
@@ -126,7 +124,7 @@ export async function interrupt(
         if (source.kind !== 'moment') driver.note('fault', 'the call that was stopped goes on');
         pause.resume();
       };
-      const raced = await race(trial, call, { ...pause, resume }, plannedRivals, handling);
+      const raced = await race(trial, open, { ...pause, resume }, plannedRivals, handling);
       driver.accounts?.suspect(...raced.lastWriter);
       return raced;
     }

@@ -83,7 +83,8 @@ const STARTING_MS = 3_000;
 /** The lines for `Not tested` that each kind of point leaves. */
 const BETWEEN_POINTS: Readonly<Partial<Record<PointKind, string>>> = {
   statement: 'a short gap between writes outside the database',
-  'store write': 'errors that the store itself responds with, and a gap between commands that are sent in one write',
+  'store write':
+    'errors that the store itself responds with, an outage of more than a second or two, and a gap between commands that are sent in one write',
   'file write':
     'a short gap between writes to a mapped file or outside FINALITY_DATA_DIR, and a short race in hooks that have one thread',
 };

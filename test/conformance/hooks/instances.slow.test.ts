@@ -52,7 +52,7 @@ describe('a function', () => {
     };
     const { ok, text } = await runConformance('hooks', counted, RESTARTS);
     expect([ok, events.join(' ')]).toEqual([true, Array(6).fill('open close').join(' ')]);
-    expect(text).toMatch(/Not tested +state outside the instance survives a kill.*hooks:module:FILE/s);
+    expect(text).toMatch(/Not tested .*state outside the instance survives a kill.*hooks:module:FILE/s);
   });
 
   test('is told its role if it is given as a sink', async () => {

@@ -43,7 +43,7 @@ test.each(['python', ...SHARING])('the starter in %s is green by the commands th
   const share = isWhole ? [] : ['--case', ...shareOf(SHARING.indexOf(language), SHARING.length)];
   expect(run('test', 'sink', target, ...share)).toMatchObject({
     code: 0,
-    text: expect.stringContaining(isWhole ? 'held: 30 passed, 9 skipped (39)' : 'held: '),
+    text: expect.stringContaining(isWhole ? 'held: 31 passed, 8 skipped (39)' : 'held: '),
   });
 });
 
@@ -112,7 +112,7 @@ describe('a service, by its routes', () => {
   test('is green with its bank, and the gate then refuses a run without the bank', () => {
     const { run, file } = vendor();
     const sources = ['--sources', at('programs/service.mjs'), '--runs', '8'];
-    expect(run('test', 'sink', file(withBank('')), ...sources)).toMatchObject({
+    expect(run('test', 'sink', file(withBank('')), ...sources, '--verbose')).toMatchObject({
       code: 0,
       text: expect.stringContaining('the hooks without the sink kit'),
     });
