@@ -42,7 +42,7 @@ const PARTS: readonly [place: string, file: object, schema: unknown, obeyed: rea
 
 describe.each(PARTS)('each field at "%s" (%#)', (place, given, schema, obeyed) => {
   test('is obeyed or named', () => {
-    const file = Object(HOOKS_FILE.read(given)).value;
+    const file = Object(HOOKS_FILE.read(Object(given))).value;
     expect(ignoredFields(file)).toEqual([]);
     const others = Object.keys(Object(schema).properties).filter((field) => !obeyed.includes(field));
     expect(others).not.toEqual([]);
