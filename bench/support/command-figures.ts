@@ -43,7 +43,7 @@ export function measured(line: string, command: string = COMMAND[0], codes: read
 
 export function proofFigures(runs: number, median: (all: readonly number[]) => number): object {
   const rounds = Array.from({ length: runs }, () => ({
-    verify: measured('verify'),
+    verify: measured('verify --no-proofs'),
     usual: measured('prove --allow usual'),
     default: measured('prove'),
   }));

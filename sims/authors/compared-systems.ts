@@ -99,7 +99,8 @@ function replayedOn(system: OpenSystem, { schedule, setting, property }: SavedWa
   const space = new Space(system.compiled, optionsOf(setting));
   const { walk } = walkAgain(space, schedule);
   const stuck = schedule.findIndex(({ step }, index) => walk.steps[index]?.step.name !== step);
-  const trace = walk.trace.slice(0, walk.steps[stuck]?.from);
+  /** The field `composite` has the name of the system, which is no difference in behaviour. */
+  const trace = walk.trace.slice(0, walk.steps[stuck]?.from).map((line) => ({ ...line, composite: '' }));
   if (stuck >= 0) return { trace, ending: `does not take the step "${schedule[stuck]?.step}"` };
   const judged = system.properties.find(({ id }) => id === property);
   if (judged === undefined) return { trace, ending: `has no property ${property}` };

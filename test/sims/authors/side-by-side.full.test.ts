@@ -15,9 +15,6 @@ import { exploreScene, type Fallen, judgedIn } from '../../../sims/authors/scene
 import { inThisThread } from '../../../sims/workers/jobs.ts';
 import { ALL_MUTANTS, type Mutant } from '../mutants.ts';
 
-/** Mutations that no search of `compare` catches. */
-const UNCAUGHT: readonly string[] = [];
-
 function expectEndsWith(run: TellingSchedule, violation: string): void {
   const steps = scheduleLines([run], ['original', 'mutant'], PLAIN).filter((line) => /^[ >] +\d+ {2}/.test(line));
   expect(steps).toHaveLength(run.schedule.length);
@@ -77,7 +74,7 @@ async function isCaughtBySeededRuns(original: Draft, mutant: Draft): Promise<boo
   return violations.length > 0;
 }
 
-test.each(ALL_MUTANTS.filter(({ draft }) => !UNCAUGHT.includes(draft.name)))('$draft.name', async (mutant) => {
+test.each(ALL_MUTANTS)('$draft.name', async (mutant) => {
   const { draft, original, setting } = mutant;
   const isCaught =
     isCaughtBySearch(mutant) || ('act' in setting && (await isCaughtBySeededRuns(original as Draft, draft as Draft)));
