@@ -1,6 +1,8 @@
-/** The public interface of the package: what the commands do (docs/reference/library.md), and the parts of the model and the simulator. */
+/** The public interface of the package, ordered by its users. docs/reference/library.md is its manual. */
 
-export type { BooksSetting, Ledger, LedgerBalance, StartedDatabase } from './harness/hooks-options.ts';
+// Testing an implementation. Begin with `describeConformance`.
+
+export type { BooksSetting, Ledger, LedgerBalance, StartedDatabase, StartedProvider } from './harness/hooks-options.ts';
 export {
   type CreateTarget as CreateSink,
   Refusal,
@@ -12,18 +14,48 @@ export {
 export type { DecisionLog, Held, Register, Setting, Writer, Written } from './kit/contract/decision-log.ts';
 export type { CreateHooks, HooksInstance, HooksSetting } from './kit/hooks/instance.ts';
 export type { HookFields } from './kit/sink/hook-names.ts';
-export * from './model/authoring.ts';
-export type { ClaimName } from './model/composite/claims.ts';
+export { type FailureStyle, failureMessage } from './reports/text/test-failure.ts';
+export { type Conformance, runConformance } from './runs/library/conformance.ts';
+export type { ConformanceOptions } from './runs/library/conformance-plan.ts';
+export { type DescribeOptions, describeConformance } from './runs/library/describe.ts';
+export type { DoctorOptions } from './runs/library/doctor.ts';
+export type { EffectsOptions, EffectsTested } from './runs/library/effects.ts';
+export { checkPartyLog, doctor, testEffects, testParty } from './runs/library/on-demand.ts';
+export type { PartyOptions, PartyTarget, PartyTested } from './runs/library/party.ts';
+export type { PartyLogOptions } from './runs/library/party-log.ts';
+export type { RoleName, TargetInput } from './runs/library/target.ts';
+export type { TestRunner } from './runs/library/test-runner.ts';
+export type { CreateParty, PartyObject, PartyReaction } from './runs/roles.ts';
+
+// Checking a model or a trace. Begin with `simulate` or `verify`.
+
 export type { CompositeDocument } from './model/composite/composite-document.ts';
 export { readCompositeDocument } from './model/composite/composite-document.ts';
 export { actDigest, compositeDigest } from './model/composite/digest.ts';
-export { type Draft, parseDraft, REFERENCE } from './model/composite/draft.ts';
-export type { InputProblem, Parsed } from './model/input.ts';
 export { type Observation, observationSchema, traceJsonSchema } from './model/observation.ts';
-export type { Output } from './model/outputs.ts';
 export { lint } from './properties/lint/index.ts';
+export type { TraceResult } from './properties/results/trace-result.ts';
+export { LintError } from './runs/inputs/composite-file.ts';
+export { type CheckOptions, check, type TraceInput } from './runs/library/check.ts';
+export type { DraftInput, Input } from './runs/library/given.ts';
+export { prove, replay, verify } from './runs/library/on-demand.ts';
+export type { Proof, ProveOptions } from './runs/library/prove.ts';
+export type { Replayed, ReplayOptions } from './runs/library/replay.ts';
+export { type Simulated, type SimulateOptions, simulate, traceOfRun } from './runs/library/simulate.ts';
+export type { Verification, VerifyOptions } from './runs/library/verify.ts';
+
+// Writing a draft or a model of your own. Begin with `defineDraft` or `defineSystem`.
+
+export * from './model/authoring.ts';
+export type { ClaimName } from './model/composite/claims.ts';
+export { type Draft, parseDraft, REFERENCE } from './model/composite/draft.ts';
+export type { Output } from './model/outputs.ts';
 export type { Monitor, PropertyId } from './properties/property.ts';
 export { PROPERTIES } from './properties/registry.ts';
+
+// What the functions above return and throw.
+
+export type { InputProblem, Parsed } from './model/input.ts';
 export type {
   CampaignResult,
   ConformanceResult,
@@ -33,9 +65,12 @@ export type {
   ReplayResult,
   VerificationResult,
 } from './properties/results/result.ts';
-export type { TraceResult } from './properties/results/trace-result.ts';
 export { type CheckVerdict, type PropertyVerdict, propertyVerdict } from './properties/results/verdict.ts';
-export { type FailureStyle, failureMessage } from './reports/text/test-failure.ts';
+export { InputError } from './runs/input-error.ts';
+export type { Outcome, RunOptions } from './runs/library/outcome.ts';
+
+// Names that remain for compatibility. Most are parts of the simulator, which `simulate`, `replay` and `check` put together.
+
 export {
   CompiledDraft,
   CompositeJudge,
@@ -50,30 +85,7 @@ export {
   searchCampaign,
   shrink,
 } from './runs/compatibility.ts';
-export { InputError } from './runs/input-error.ts';
-export { LintError } from './runs/inputs/composite-file.ts';
-export { type CheckOptions, check, type TraceInput } from './runs/library/check.ts';
-export { type Conformance, runConformance } from './runs/library/conformance.ts';
-export type { ConformanceOptions } from './runs/library/conformance-plan.ts';
-export {
-  type DescribeOptions,
-  describeConformance,
-  describeSinkConformance,
-} from './runs/library/describe.ts';
-export type { DoctorOptions } from './runs/library/doctor.ts';
-export type { EffectsOptions, EffectsTested } from './runs/library/effects.ts';
-export type { DraftInput, Input } from './runs/library/given.ts';
-export { checkPartyLog, doctor, prove, replay, testEffects, testParty, verify } from './runs/library/on-demand.ts';
-export type { Outcome, RunOptions } from './runs/library/outcome.ts';
-export type { PartyOptions, PartyTarget, PartyTested } from './runs/library/party.ts';
-export type { PartyLogOptions } from './runs/library/party-log.ts';
-export type { Proof, ProveOptions } from './runs/library/prove.ts';
-export type { Replayed, ReplayOptions } from './runs/library/replay.ts';
-export { type Simulated, type SimulateOptions, simulate, traceOfRun } from './runs/library/simulate.ts';
-export type { RoleName, TargetInput } from './runs/library/target.ts';
-export type { TestRunner } from './runs/library/test-runner.ts';
-export type { Verification, VerifyOptions } from './runs/library/verify.ts';
-export type { CreateParty, PartyObject, PartyReaction } from './runs/roles.ts';
+export { describeSinkConformance } from './runs/library/describe.ts';
 export { type Act, actSchema } from './sims/composite/act.ts';
 export { actOfDocument, profileOf } from './sims/composite/act-of-document.ts';
 export { SCENARIOS, type Scenario, scenarioSchema } from './sims/composite/scenario.ts';

@@ -120,6 +120,11 @@ function systemOf<A, S extends AnyScenario>(given: System<A, S> | Compiled | Dra
 
 export type Run<A = Act, S extends AnyScenario = Scenario> = runs.Run<A, S>;
 
+/**
+ * Performs the one run that a tape of choices describes.
+ *
+ * @deprecated Use `compositeSchedules(document).of({ scenario, tape }).play()` from `composite-finality/fast-check`.
+ */
 export function runTape<A = Act, S extends AnyScenario = Scenario>(
   system: System<A, S> | Compiled,
   act: A,
@@ -129,6 +134,11 @@ export function runTape<A = Act, S extends AnyScenario = Scenario>(
   return runs.runTape(systemOf(system), act, scenario, tape);
 }
 
+/**
+ * Shortens a run that violates a property.
+ *
+ * @deprecated Use `simulate`, whose `failures` are shrunk.
+ */
 export function shrink<A = Act, S extends AnyScenario = Scenario>(
   system: System<A, S> | Compiled,
   start: runs.Start<A, S>,
@@ -143,6 +153,11 @@ interface Searched<A, S extends AnyScenario> extends search.Searched {
   readonly found: readonly search.FoundFailure<A, S>[];
 }
 
+/**
+ * Performs many seeded runs.
+ *
+ * @deprecated Use `simulate`.
+ */
 export function searchCampaign<A = Act, S extends AnyScenario = Scenario>(
   runner: RunJobs,
   system: System<A, S> | Draft,
@@ -154,6 +169,11 @@ export function searchCampaign<A = Act, S extends AnyScenario = Scenario>(
   return search.searchCampaign(runner, systemOf(system), plan, count, minimum, options) as Promise<Searched<A, S>>;
 }
 
+/**
+ * Says whether a run still shows a saved failure.
+ *
+ * @deprecated Use `replay`.
+ */
 export function judgeReplay(
   failure: Pick<failures.Failure, 'property' | 'recorded'>,
   system: failures.ReplayRules | Pick<Draft, 'switches'>,
@@ -175,7 +195,11 @@ export function lengthOf(
   return runs.lengthOf(cut, typeof children === 'number' ? children : children.children.length);
 }
 
-/** Reads the failure file of a composite. `readAnyFailure` reads those of all systems. */
+/**
+ * Reads the failure file of a composite.
+ *
+ * @deprecated Use `readAnyFailure`, which reads the failure files of all models.
+ */
 export function readFailure(
   value: unknown,
   draftNamed: (name: string) => Parsed<Draft> = parseDraft,

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { PURPOSE, WHICH_COMMAND } from '../bin/options/command-list.ts';
+import { MAIN_USES, OTHER_USES, PURPOSE } from '../bin/options/command-list.ts';
 import { TraceCheck } from '../sims/trace-checker/trace-check.ts';
 import { TUTORIALS } from './tutorials.ts';
 
@@ -53,7 +53,7 @@ describe('the README', () => {
     const rows = section.split('\n').filter((line) => line.startsWith('|'));
     const ways = rows.map((row) => [...row.matchAll(/`finality (?!init )([^`]+)`/g)].map(([, command]) => command));
     const distinct = new Set(ways.slice(2).map((commands) => commands.join(', then ')));
-    expect([...distinct]).toEqual(WHICH_COMMAND.map(([, ...commands]) => commands.join(', then ')));
+    expect([...distinct]).toEqual([...MAIN_USES, ...OTHER_USES].map(([, ...commands]) => commands.join(', then ')));
   });
 
   it('has only headline figures that their own pages have', () => {

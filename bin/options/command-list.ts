@@ -22,11 +22,16 @@ const [TEST, DRAFT, GATE, FAILURE] = TASKS;
 export const PURPOSE =
   'A deterministic simulator and a conformance suite for Composite Execution Finality, an Internet-Draft for two-phase commit over a write-once decision log.';
 
-/** The table at the top of the help. test/readme.test.ts checks that the table in docs/README.md has these commands and no others. */
-export const WHICH_COMMAND: readonly (readonly [has: string, ...commands: string[]])[] = [
+export type Use = readonly [has: string, ...commands: string[]];
+
+/** The tables at the top of the help. test/readme.test.ts checks that docs/README.md has these commands and no others. */
+export const MAIN_USES: readonly Use[] = [
   ['a participant (four hooks)', 'test sink hooks:TARGET'],
-  ['a changed rule', 'draft init my.ts --extends reference', 'compare reference my.ts'],
+  ['a changed rule', 'draft init my.ts', 'compare reference my.ts'],
   ['a pull request to guard', 'gate .finality/runs --policy FILE'],
+];
+
+export const OTHER_USES: readonly Use[] = [
   ['a service, workflow, MCP tool', 'test effects my.effects.json'],
   ['a script, to draft that file', 'learn -- COMMAND > my.effects.json'],
   ['a protocol of your own', 'verify system.ts'],

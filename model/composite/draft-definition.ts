@@ -74,10 +74,26 @@ type Extending<Base extends string> = Base extends `gate-${string}`
     ? SagaDraftDefinition
     : DraftDefinition;
 
-/** Returns its argument; it exists to type-check a draft file. */
+/** Defines a draft that adds roles of its own to the protocol. Export the result as the default of the draft's file. */
 export function defineDraft<Roles extends RoleMachines>(
   definition: DraftDefinition<Roles> & { readonly roles: object },
 ): DraftDefinition<Roles>;
+/**
+ * Defines a draft: a set of changes to the rules or the machines of another draft. Export the result as the default of a file, and
+ * give that file to `finality compare`.
+ *
+ * @example
+ * export default defineDraft({
+ *   extends: 'reference',
+ *   machines: {
+ *     child: ({ redraw }) =>
+ *       redraw(({ PREPARED }) => {
+ *         PREPARED.states.HOLD.entry.push(outputs.start('escalation'));
+ *         PREPARED.states.HOLD.on['TIMER.escalation'] = '#child.RELEASE_DUE';
+ *       }),
+ *   },
+ * });
+ */
 export function defineDraft<Base extends string = string>(
   definition: { readonly extends: Base } & Extending<Base>,
 ): Extending<Base>;

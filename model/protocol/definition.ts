@@ -87,7 +87,7 @@ export interface ProtocolDefinition {
   readonly events: readonly Happening[];
   /** What may happen beside it. `verify` lets all of them happen; a simulated run has some of them. */
   readonly faults?: readonly Happening[];
-  /** Another name for `faults`. */
+  /** @deprecated Use `faults`. */
   readonly mishaps?: readonly Happening[];
   /** Messages may get lost, so that only a repeat brings them through. Absent: each one arrives in the end. */
   readonly losesMessages?: true;
@@ -98,7 +98,10 @@ export interface ProtocolDefinition {
   readonly properties: readonly ProtocolProperty[];
 }
 
-/** Keeps a definition checked where it is written. */
+/**
+ * Defines a protocol of one coordinator and any number of equal participants, which `finality prove` can prove for every number.
+ * `examples/protocols/two-phase-commit.ts` is a whole example.
+ */
 export const defineProtocol = withoutSurplus(
   'defineProtocol',
   (definition: ProtocolDefinition): ProtocolDefinition => definition,

@@ -130,7 +130,18 @@ export interface SystemDefinition<Roles extends Machines = Machines> {
   readonly properties: Readonly<Record<string, SystemProperty<NoInfer<SystemState<Roles>>>>>;
 }
 
-/** Keeps a definition checked where it is written. */
+/**
+ * Defines a system of your own: XState machines as roles, the faults that they meet, and the properties to check. Export the result as
+ * the default of a file, and give that file to `finality verify` or `finality sim`.
+ *
+ * @example
+ * const machine = createMachine({ initial: 'working', states: { working: { after: { 1000: 'done' } }, done: {} } });
+ * export default defineSystem({
+ *   roles: { worker: { machine } },
+ *   faults: { crash: { worker: 1 } },
+ *   properties: { ends: eventually(({ worker }) => worker.every((each) => each.matches('done')), 'the work ends') },
+ * });
+ */
 export const defineSystem = withoutSurplus(
   'defineSystem',
   <Roles extends Machines>(definition: SystemDefinition<Roles>): SystemDefinition<Roles> => definition,

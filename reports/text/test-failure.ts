@@ -46,7 +46,13 @@ export function openMessages(checks: readonly Check[]): readonly string[] {
   return [...new Set(open.map(({ why }) => withOptionNames(oneLine(why))))];
 }
 
-/** It is empty if the run has passed. */
+/**
+ * Returns the message that a failed test would show for the result of a suite. The message is empty if the suite has passed.
+ *
+ * @example
+ * const { result } = await runConformance('hooks', createHooks, { ledger });
+ * expect(failureMessage(result)).toBe('');
+ */
 export function failureMessage(result: ConformanceResult, style: FailureStyle = {}): string {
   const checks = conformanceChecks({ inCode: { options: {} }, ...result });
   const causes = causesOf(checks).map((cause) => causeMessage(cause, style));

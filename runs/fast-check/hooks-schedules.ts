@@ -125,7 +125,13 @@ function orderFitting(options: HooksOptions): DrawnOrder {
 /**
  * Draws schedules for `runSchedule('hooks', …)`: up to four orders, each with its decision and its faults.
  *
- * @param options The options that `runSchedule` gets. With them, only faults are drawn that such hooks can meet.
+ * @param options The options of `runSchedule`. With these options, only faults are drawn that your hooks can meet.
+ *
+ * @example
+ * const options = { ledger, provider: process.env.PAYMENTS_URL };
+ * await fc.assert(
+ *   fc.asyncProperty(hooksSchedules(options), (schedule) => runSchedule('hooks', createHooks, schedule, options)),
+ * );
  */
 export function hooksSchedules(options?: HooksOptions): fc.Arbitrary<HooksSchedule> {
   const order = options === undefined ? orderForAnyHooks() : orderFitting(options);

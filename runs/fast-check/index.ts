@@ -38,13 +38,27 @@ export type { CompositePlanEntry, PlanRun, Schedules, TaskPlanEntry };
 export type CompositePlan = readonly CompositePlanEntry[];
 export type TaskPlan = readonly TaskPlanEntry[];
 
+/**
+ * Runs one schedule against your hooks or your sink, with a fresh `dataDir`. The promise rejects with the explained failure, and also
+ * if the run could not be judged. The promise has no value, so a property can return it.
+ *
+ * @example
+ * await fc.assert(fc.asyncProperty(hooksSchedules(), (schedule) => runSchedule('hooks', createHooks, schedule)));
+ */
 export const runSchedule = onDemand(async () => (await import('./run-schedule.ts')).runSchedule);
 
 export interface ScheduleOptions extends ModelOptions {
-  /** As `--faults`. Default: `main`, all scenarios. */
+  /** The scenarios or faults to draw from, joined by commas. The default is `main`, which has all scenarios. */
   readonly faults?: string;
 }
 
+/**
+ * Draws runs of a composite as tapes, the sequences of choices that `finality sim` saves. `compositeModel` gives counterexamples that
+ * are easier to read.
+ *
+ * @example
+ * fc.assert(fc.property(compositeSchedules('invoice.composite.json'), (schedule) => schedule.play().assertHolds()));
+ */
 export function compositeSchedules(
   document: Input,
   options: ScheduleOptions = {},
@@ -52,6 +66,13 @@ export function compositeSchedules(
   return schedulesOf(COMPOSITE, document, options);
 }
 
+/**
+ * Draws runs of a delegated task as tapes, the sequences of choices that `finality sim` saves. `taskModel` gives counterexamples that
+ * are easier to read.
+ *
+ * @example
+ * fc.assert(fc.property(taskSchedules('booking.task.json'), (schedule) => schedule.play().assertHolds()));
+ */
 export function taskSchedules(
   document: Input,
   options: ScheduleOptions = {},
@@ -59,6 +80,12 @@ export function taskSchedules(
   return schedulesOf(DELEGATION, document, options);
 }
 
+/**
+ * Draws runs of a saga as tapes, the sequences of choices that `finality sim` saves.
+ *
+ * @example
+ * fc.assert(fc.property(sagaSchedules('trip.workflow.json'), (schedule) => schedule.play().assertHolds()));
+ */
 export function sagaSchedules(
   document: Input,
   options: ScheduleOptions = {},
@@ -66,7 +93,13 @@ export function sagaSchedules(
   return schedulesOf(SAGA, document, options);
 }
 
-/** `system`: what `defineSystem` returns, or its file. `play` takes another system with the same parties. */
+/**
+ * Draws runs of your own system as tapes, the sequences of choices that `finality sim` saves. The system is a file, or what
+ * `defineSystem` returns. `play` also accepts another system with the same parties.
+ *
+ * @example
+ * fc.assert(fc.property(systemSchedules('payment.ts'), (schedule) => schedule.play().assertHolds()));
+ */
 export function systemSchedules(
   system: Input,
   { faults = 'main' }: Pick<ScheduleOptions, 'faults'> = {},

@@ -25,6 +25,13 @@ export interface Model<Id extends string, Entry> {
   run(plan: readonly Entry[]): PlanRun<Id, Entry>;
 }
 
+/**
+ * Returns the model of a composite: `plans` draws lists of faults, and `run` simulates one such list.
+ *
+ * @example
+ * const { plans, run } = compositeModel('invoice.composite.json', { draft: 'my-change.ts' });
+ * fc.assert(fc.property(plans, (plan) => run(plan).assertHolds('T1')), { numRuns: 1_000 });
+ */
 export function compositeModel(
   document: Input,
   options: ModelOptions = {},
@@ -32,6 +39,13 @@ export function compositeModel(
   return modelOf('composite', document, options);
 }
 
+/**
+ * Returns the model of a delegated task: `plans` draws lists of faults, and `run` simulates one such list.
+ *
+ * @example
+ * const { plans, run } = taskModel('booking.task.json');
+ * fc.assert(fc.property(plans, (plan) => run(plan).assertHolds()), { numRuns: 1_000 });
+ */
 export function taskModel(document: Input, options: ModelOptions = {}): Model<DelegationPropertyName, TaskPlanEntry> {
   return modelOf('delegated task', document, options);
 }

@@ -200,6 +200,12 @@ function traits(): fc.Arbitrary<readonly Traits[]> {
     );
 }
 
+/**
+ * Draws schedules for `runSchedule('sink', …)`: up to three composites, with messages in any order, wrong handles, kills and outages.
+ *
+ * @example
+ * await fc.assert(fc.asyncProperty(sinkSchedules(), (schedule) => runSchedule('sink', 'module:./sink.ts', schedule)));
+ */
 export function sinkSchedules(): fc.Arbitrary<SinkSchedule> {
   const lives = fc.tuple(phasesOf(LAYOUT[0]), inPercent(60, phasesOf(LAYOUT[1])), inPercent(35, phasesOf(LAYOUT[2])));
   const faults = concatenated(...LAYOUT.flat().map(faultsOf));

@@ -20,6 +20,7 @@ export interface SystemOptions extends SettingOptions {
   readonly as?: string;
   /** The most states of the system that are searched. A larger model is tested on seeded runs. */
   readonly maxStates?: Count;
+  /** The seed of the random paths through the model. */
   readonly seed?: string;
 }
 

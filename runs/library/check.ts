@@ -24,14 +24,26 @@ export type TraceInput = string | URL | readonly (string | object)[] | AsyncIter
 export interface CheckOptions extends Omit<RunOptions, keyof Control | 'resume'> {
   /** Judges a composite by this draft's readings, claims and own properties, whatever the header names. */
   readonly draft?: DraftInput;
+  /**
+   * How a child learns the decision. Use `relay` if children act on the coordinator's word. The default is in the trace's header, or
+   * else `reread`.
+   */
   readonly trust?: TraceCheckOptions['trust'];
   /** Properties that the trace must exercise. */
   readonly require?: readonly string[];
+  /** Do not require the properties that only an honest coordinator keeps. */
   readonly rogueCoordinator?: boolean;
   /** What reports call a trace that is no file. */
   readonly name?: string;
 }
 
+/**
+ * Says which properties a recorded trace violates, as `finality check` does. The trace is a path, a stream or an array of lines.
+ *
+ * @example
+ * const { ok, text } = await check('incident.ndjson', { require: ['T1'] });
+ * expect(ok, text).toBe(true);
+ */
 export async function check(trace: TraceInput, options: CheckOptions = {}): Promise<Outcome<TraceResult>> {
   const path = isPath(trace) ? pathOf(trace) : undefined;
   refuseOverwriting(path, options);

@@ -23,39 +23,46 @@ import type { Naming } from './target.ts';
 import { meansIn, type TargetOptions } from './target-options.ts';
 
 export interface ConformanceOptions extends TargetOptions, RunOptions {
-  /** Ids of the cases to run; absent: all. */
+  /** The ids of the cases to run. By default, all cases run. */
   readonly cases?: readonly string[];
   /** Only the cases that did not hold in the last stored run against this target. */
   readonly onlyFailed?: boolean;
+  /** Stop at the first failure. The remaining cases count as not judged. */
   readonly failFast?: boolean;
   /** The weakest level of the clauses that count. */
   readonly level?: ConformanceLevel | Lowercase<ConformanceLevel>;
-  /** Seconds for the whole run; cases that are not done by then are not judged. */
+  /**
+   * The seconds that the run may take. Cases that have not ended by then are not judged. In `describeConformance`, this is the time of
+   * each test.
+   */
   readonly timeout?: Count;
-  /** Real ms to wait for an answer. */
+  /** How many milliseconds of real time to wait for a response of the target. */
   readonly callTimeout?: Count;
+  /** How many cases may run at once, if the target can be started several times. */
   readonly jobs?: Count;
-  /** Generated schedules, after the cases; 0: none. Absent: as many as the role says, and none if cases are named. */
+  /** How many generated schedules follow the cases. The default depends on the role, and is 0 if `cases` is given. */
   readonly runs?: Count;
   /** The most faults in a schedule of a base scenario. */
   readonly depth?: Count;
   /** Only the search, without the named cases. */
   readonly searchOnly?: boolean;
+  /** The seed of the generated schedules. The same seed gives the same schedules. */
   readonly seed?: string | number;
   /** The only schedule to run: a file, its content, or only the `scenario` and the `steps` of that. */
   readonly schedule?: string | Schedule | NamedSchedule;
-  /** What reports and policies call a target that is a function or an object, after "the". Absent: its role. */
+  /** What reports and policies call a target that is a function or an object. The default is the name of the role. */
   readonly name?: string;
   /** A folder of schedules to play before the generated ones. */
   readonly corpus?: string;
+  /** Stop the search after this many kinds of failure. The default is 3. */
   readonly maxFailures?: Count;
   /** Seconds, or `90s`, `10m`, `2h`: no generated schedule starts after this time. Without `runs` the search goes on until then. */
   readonly timeBudget?: number | string;
-  /** Files and folders that the target consists of, if its name does not say. */
+  /** The files and folders that the target consists of. The CI gate refuses the run once one of these has changed. */
   readonly sources?: readonly string[];
   /** For a saga: a workflow document, whose steps are searched in place of the suite's cases. */
   readonly workflow?: string;
-  /** `i/n`. */
+  /** Do only part `i` of `n`, written as `i/n`. `finality runs merge` puts the parts together. */
   readonly shard?: string;
 }
 

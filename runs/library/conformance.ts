@@ -53,11 +53,25 @@ export interface Conformance extends Outcome<ConformanceResult> {
 export const logText = ({ log, messages }: CaseLog): string =>
   `# log of the target\n${log}\n# messages: > to the target, < from it\n${messages}`;
 
+/**
+ * Runs the suite for hooks, and returns its outcome. A violation does not throw, so assert `ok`.
+ *
+ * @example
+ * const { ok, text } = await runConformance('hooks', createHooks, { ledger, cases: ['hooks-balance'] });
+ * expect(ok, text).toBe(true);
+ */
 export function runConformance<Act = AnyAct>(
   role: 'hooks',
   createHooks: CreateHooks<Act>,
   options?: ConformanceOptions,
 ): Promise<Conformance>;
+/**
+ * Runs the suite of a role against a target, as `finality test` does. A violation does not throw, so assert `ok`.
+ *
+ * @example
+ * const { ok, text } = await runConformance('sink', 'module:./sink.ts', { failFast: true });
+ * expect(ok, text).toBe(true);
+ */
 export function runConformance(role: RoleName, target: TargetInput, options?: ConformanceOptions): Promise<Conformance>;
 export function runConformance(role: RoleName, target: AnyTarget, options?: ConformanceOptions): Promise<Conformance>;
 export async function runConformance(

@@ -16,9 +16,9 @@ import { type RunnerTest, registerSuite, type TestRunner } from './test-runner.t
 type OfWholeRun = 'resume' | 'shard' | 'onlyFailed' | 'failFast' | 'jobs';
 
 export interface DescribeOptions extends TestRunner, Omit<ConformanceOptions, OfWholeRun> {
-  /** The earlier name of `cases`. */
+  /** @deprecated Use `cases`. */
   readonly only?: readonly string[];
-  /** The earlier name of `callTimeout`. */
+  /** @deprecated Use `callTimeout`. */
   readonly patienceMs?: number;
 }
 
@@ -27,12 +27,25 @@ const SECONDS = { case: 300, several: 900, ofChosenSize: 86_400 } as const;
 /** The harness ends a test before the runner does, since it can say why, and stop the target. */
 const MARGIN_SECONDS = 30;
 
-/** A test fails if one of its cases failed, could not run or was not judged. It is skipped if none of them counts. */
+/**
+ * Registers the suite for hooks with your test runner, as one test for each case. The suite repeats, races and interrupts the calls of
+ * your hooks. A test fails if its case failed, could not run or was not judged.
+ *
+ * @example
+ * describeConformance('hooks', createHooks, { describe, it, ledger, provider: process.env.PAYMENTS_URL });
+ */
 export function describeConformance<Act = AnyAct>(
   role: 'hooks',
   createHooks: CreateHooks<Act>,
   options: DescribeOptions,
 ): void;
+/**
+ * Registers the suite of a role with your test runner, as one test for each case. A test fails if its case failed, could not run or
+ * was not judged. A case that does not apply to the target is skipped.
+ *
+ * @example
+ * describeConformance('log', 'sqlite:decisions.db', { describe, it });
+ */
 export function describeConformance(role: RoleName, target: TargetInput, options: DescribeOptions): void;
 export function describeConformance(roleName: RoleName, target: AnyTarget, options: DescribeOptions): void {
   checkOptionNames('describeConformance', options, ['describe', 'it', 'only', 'patienceMs']);
@@ -71,7 +84,11 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   registerSuite({ describe, it }, `${options.name ?? role.name} conformance`, [...ofRunner, conclusion]);
 }
 
-/** `describeConformance('sink', …)` for a sink that calls only its host. */
+/**
+ * Registers the suite for a sink that calls only its host.
+ *
+ * @deprecated Use `describeConformance('sink', createSink, options)`.
+ */
 export function describeSinkConformance(sink: CreateTarget | Target, options: DescribeOptions): void {
   const inProcess = (create: CreateTarget): Target =>
     withSharedState({ ...inProcessTarget(`the ${options.name ?? 'sink'}`, create), needsFolder: true }, 'module:FILE');

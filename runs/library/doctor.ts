@@ -22,6 +22,7 @@ export interface DoctorOptions
     Pick<SystemOptions, 'system' | 'as'>,
     Control,
     Pick<ReportOptions, 'paint'> {
+  /** How many milliseconds of real time to wait for a response of the target. */
   readonly callTimeout?: Count;
 }
 

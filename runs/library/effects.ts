@@ -53,7 +53,7 @@ export interface EffectsOptions extends RunOptions, Pick<ConformanceOptions, Sha
 }
 
 export interface Containment {
-  /** In a network namespace. Absent: where the machine allows it. */
+  /** Run the program in a network namespace of its own. This is the default where the machine allows it. */
   readonly contain?: boolean;
   /** Says that nothing which the program can reach is a production system. */
   readonly yesSandbox?: boolean;

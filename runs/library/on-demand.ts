@@ -5,10 +5,66 @@ type Async = (...args: never[]) => Promise<unknown>;
 export const onDemand = <Loaded extends Async>(load: () => Promise<Loaded>): Loaded =>
   (async (...args) => (await load())(...args)) as Loaded;
 
+/**
+ * Checks that the logs of real parties show a run that your own model allows, as `finality check --system` does.
+ *
+ * @example
+ * const { ok, text } = await checkPartyLog({ logs: ['shop.ndjson', 'bank.ndjson'] }, { system: 'payment.ts' });
+ * expect(ok, text).toBe(true);
+ */
 export const checkPartyLog = onDemand(async () => (await import('./party-log.ts')).checkPartyLog);
+
+/**
+ * Checks that a target starts and responds, without injecting faults. The text of the outcome says what to repair.
+ *
+ * @example
+ * const { ok, text } = await doctor('sink', 'module:./sink.ts');
+ * expect(ok, text).toBe(true);
+ */
 export const doctor = onDemand(async () => (await import('./doctor.ts')).doctor);
+
+/**
+ * Proves the properties of a draft for any number of children and faults, or finds a counterexample, as `finality prove` does.
+ *
+ * @example
+ * const { ok, text } = await prove({ draft: 'my-change.ts' });
+ * expect(ok, text).toBe(true);
+ */
 export const prove = onDemand(async () => (await import('./prove.ts')).prove);
+
+/**
+ * Repeats a failure of a model, and says whether the run still fails. It takes a failure from `simulate`, a failure file or the id of
+ * a stored failure.
+ *
+ * @example
+ * const { exitCode } = await replay('failure.json', { draft: 'my-repair.ts' });
+ * expect(exitCode).toBe(0);
+ */
 export const replay = onDemand(async () => (await import('./replay.ts')).replay);
+
+/**
+ * Injects faults into the application that an effects file describes, and counts its effects, as `finality test effects` does.
+ *
+ * @example
+ * const { ok, text } = await testEffects('checkout.effects.json', { depth: 1 });
+ * expect(ok, text).toBe(true);
+ */
 export const testEffects = onDemand(async () => (await import('./effects.ts')).testEffects);
+
+/**
+ * Tests a program against one role of your own model, as `finality test party` does.
+ *
+ * @example
+ * const { ok, text } = await testParty('module:./bank.ts', { system: 'payment.ts', as: 'bank' });
+ * expect(ok, text).toBe(true);
+ */
 export const testParty = onDemand(async () => (await import('./party.ts')).testParty);
+
+/**
+ * Model-checks every schedule of a document, a protocol or a system within the given bounds, as `finality verify` does.
+ *
+ * @example
+ * const { ok, text } = await verify('invoice.composite.json', { children: 2, draft: 'my-change.ts' });
+ * expect(ok, text).toBe(true);
+ */
 export const verify = onDemand(async () => (await import('./verify.ts')).verify);

@@ -21,15 +21,18 @@ export interface Control {
   readonly signal?: AbortSignal;
   /** Called when the inputs are accepted and the work begins. */
   readonly onStart?: () => void;
+  /** Called now and then with a line that says how far the run has come. */
   readonly onProgress?: (text: string) => void;
 }
 
 export interface ReportOptions {
+  /** Also write the result to this file as a JUnit report. */
   readonly junit?: string;
+  /** Also write the result to this file as a web page. */
   readonly html?: string;
   /** Colours for the text of the outcome. */
   readonly paint?: Paint;
-  /** The text has every step, cause and table. */
+  /** Put every step, cause and table into the text of the outcome. */
   readonly verbose?: boolean;
 }
 

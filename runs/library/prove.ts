@@ -37,15 +37,19 @@ import { finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { inSlices } from './work.ts';
 
 export interface ProveOptions extends RunOptions {
+  /** The draft whose rules the model follows: a name, a file, or what `defineDraft` returns. The default is `reference`. */
   readonly draft?: DraftInput;
   /** A composite, for its profile and join rule; a delegated task; or a protocol of one's own. */
   readonly document?: Input;
   /** The faults, joined by commas, or `none`. Each strikes any number of times. */
   readonly allow?: string;
+  /** Whether an access to the log is one step (`atomic`), or three (`split`): the request, the effect and the reply. */
   readonly logAccess?: 'atomic' | 'split';
+  /** Give up an invariant that has more views than this. */
   readonly maxViews?: Count;
   /** Seeded runs under the same faults, which cross-check the proof; 0: none. */
   readonly runs?: Count;
+  /** Go on with a document that the lint refuses. */
   readonly despiteLint?: boolean;
 }
 

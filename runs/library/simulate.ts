@@ -42,14 +42,18 @@ const BLOCK_RUNS = 2_000;
 const MIN_RUNS_FOR_VACUITY = 1_000;
 
 export interface TraceOptions extends SettingOptions {
+  /** The draft whose rules the model follows: a name, a file, or what `defineDraft` returns. The default is `reference`. */
   readonly draft?: DraftInput;
   /** Scenarios or faults by name, joined by commas, or a scenario file. */
   readonly faults?: string;
+  /** The seed of all random choices. The same seed gives the same runs. */
   readonly seed?: string;
+  /** Go on with a document that the lint refuses. */
   readonly despiteLint?: boolean;
 }
 
 export interface PlanOptions extends TraceOptions {
+  /** How many runs to simulate. */
   readonly runs?: Count;
   /** A property counts as held only if the runs exercised it this often. */
   readonly minimum?: Count;
@@ -65,7 +69,7 @@ export interface CampaignOptions extends RunOptions, WorkerOptions {
 }
 
 export interface SimulateOptions extends PlanOptions, CampaignOptions {
-  /** `i/n`. */
+  /** Do only part `i` of `n`, written as `i/n`. `finality runs merge` puts the parts together. */
   readonly shard?: string;
 }
 
@@ -74,6 +78,13 @@ export interface Simulated extends Outcome<CampaignResult> {
   readonly failures: readonly { readonly id: string; readonly property: string }[];
 }
 
+/**
+ * Runs a model many times under seeded faults, as `finality sim` does. `failures` has a shrunk schedule for each violation.
+ *
+ * @example
+ * const { ok, text } = await simulate('invoice.composite.json', { runs: 10_000, seed: 'nightly' });
+ * expect(ok, text).toBe(true);
+ */
 export async function simulate(input: Input, options: SimulateOptions = {}): Promise<Simulated> {
   const shard = options.shard === undefined ? null : shardFrom(options.shard);
   /** Refused before a record begins. */
@@ -92,7 +103,12 @@ export async function simulate(input: Input, options: SimulateOptions = {}): Pro
   return runCampaign(planned, openRun(header, options), options);
 }
 
-/** Run number `run` of a campaign, as the lines of a trace. The same arguments give the same bytes on every machine. */
+/**
+ * Returns one run of a simulation, by its number, as the lines of a trace. The same arguments give the same bytes on every machine.
+ *
+ * @example
+ * console.log(traceOfRun('invoice.composite.json', 7, { seed: 'nightly' }).join('\n'));
+ */
 export function traceOfRun(input: Input, run: Count, options: TraceOptions = {}): readonly string[] {
   const index = integerFrom('--trace', run, 0, 999_999_999);
   const { system, act, scenarios } = subjectOf(given(input, options), options);

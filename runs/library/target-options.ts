@@ -18,8 +18,30 @@ const VALUED = [
   'leftStanding',
 ] as const;
 
-export type TargetOptions = HooksOptions & { readonly [name in (typeof VALUED)[number]]?: string } & {
-  /** Needed for a target behind HTTP: says that it is no production system. */
+export type TargetOptions = HooksOptions & {
+  /** A command that looks at the real system behind the target, if the target does not show its effects. */
+  readonly probe?: string;
+  /** The command that starts a target behind HTTP, or the store of a log. */
+  readonly startCmd?: string;
+  /** The command that kills what `startCmd` has started, as SIGKILL would. */
+  readonly killCmd?: string;
+  /** For a log: another node of its store, as `host:port`. */
+  readonly standby?: string;
+  /** For a log: the command that cuts the standby off from the other nodes. */
+  readonly cutCmd?: string;
+  /** For a log: the command that undoes `cutCmd`. */
+  readonly healCmd?: string;
+  /** For a log: the command that ends the primary, and lets the standby take over. */
+  readonly failoverCmd?: string;
+  /** For an agent: what the agent is told to do. The work must have an effect, and take some seconds. */
+  readonly order?: string;
+  /** For an agent: the file of the public key that verifies the agent's card, as a JWK or in PEM. */
+  readonly cardKey?: string;
+  /** For an agent: other origins to which the agent's card may send requests, joined by commas. */
+  readonly allowOrigin?: string;
+  /** For an agent: `warn` (the default) or `fail`, if a canceled task leaves an effect standing. */
+  readonly leftStanding?: string;
+  /** Confirms that a target behind HTTP, or a `provider` or `database` on another machine, is no production system. */
   readonly yesSandbox?: boolean;
   /** Each kill is also a loss of power in the data folder. */
   readonly powerLoss?: boolean;

@@ -3,7 +3,9 @@ import { relative, resolve } from 'node:path';
 
 /** What every test runner has: `import { describe, it } from 'vitest'`, or from `@jest/globals` or `node:test`. */
 export interface TestRunner {
+  /** The function `describe` of vitest, Jest or `node:test`. */
   readonly describe: (name: string, body: () => void) => unknown;
+  /** The function `it` or `test` of the same runner. */
   readonly it: (name: string, body: () => Promise<void>) => unknown;
 }
 

@@ -45,23 +45,33 @@ import { finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { inSlices } from './work.ts';
 
 export interface VerifyOptions extends RunOptions, SettingOptions {
+  /** The draft whose rules the model follows: a name, a file, or what `defineDraft` returns. The default is `reference`. */
   readonly draft?: DraftInput;
   /** Required children of a composite, or participants of a protocol. */
   readonly children?: Count;
   /** All that may go wrong, joined by commas, or `none`. */
   readonly allow?: string;
+  /** With 2, a second composite under the same id has the same children at the same sinks. The default is 1. */
   readonly composites?: Count;
+  /** Whether an access to the log is one step (`atomic`), or three (`split`): the request, the effect and the reply. */
   readonly logAccess?: 'atomic' | 'split';
+  /** Which schedules are searched first: those with the fewest steps (the default), with the fewest registry steps, or the newest. */
   readonly order?: 'steps' | 'registry' | 'depth';
+  /** Stop after this many states. An unfinished search is no pass. */
   readonly maxStates?: Count;
-  /** MiB. */
+  /** Stop before the search needs more than this many MiB. */
   readonly memory?: Count;
+  /** With `false`, equal children are no longer treated as one. */
   readonly symmetry?: boolean;
+  /** With `false`, a state keeps the messages that no party can receive any more. */
   readonly deadMessages?: boolean;
+  /** With `false`, each number of a state takes a whole word. */
   readonly packing?: boolean;
+  /** With `false`, the run does not check that the composite always closes. */
   readonly closure?: boolean;
   /** For a composite. `false` searches every property, also those that are cheaper to prove. */
   readonly proofs?: boolean;
+  /** Search within these bounds for a run that never closes. This works for one or two children. */
   readonly liveness?: boolean;
   /** For a system of one's own: a deadlock is a failure, and not just a warning. */
   readonly deadlock?: boolean;
@@ -69,6 +79,7 @@ export interface VerifyOptions extends RunOptions, SettingOptions {
   readonly without?: string;
   /** Seeded runs, for the properties that the search cannot judge. For a system of one's own they cross-check it. */
   readonly runs?: Count;
+  /** Go on with a document that the lint refuses. */
   readonly despiteLint?: boolean;
 }
 

@@ -25,7 +25,12 @@ describe('finality', () => {
     const { code, out } = finality(['--help']);
     const lines = out.trimEnd().split('\n');
     expect(code).toBe(0);
-    expect(out.match(/^[A-Z].*:$/gm)).toEqual(['Which command do I run? If you have:', 'Options:', ...TASKS]);
+    expect(out.match(/^[A-Z].*:$/gm)).toEqual([
+      'Which command do I run? If you have:',
+      'Other uses:',
+      'Options:',
+      ...TASKS,
+    ]);
     expect(lines.slice(0, 6).join(' ')).toContain('two-phase commit and sagas');
     expect(lines.indexOf('Options:')).toBeLessThanOrEqual(24);
     expect(lines.length - lines.indexOf('Options:')).toBeLessThanOrEqual(39);
