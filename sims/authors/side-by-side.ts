@@ -24,8 +24,11 @@ export interface Replayed {
   readonly ending?: string;
 }
 
-const contentOf = (observation: Observation | undefined): string =>
-  JSON.stringify({ ...observation, seq: 0, at: 0, cause: 0 });
+/** Without its place in the trace. A step of the generic engine counts by its words, since its other fields may differ where both drafts do the same. */
+function contentOf(observation: Observation | undefined): string {
+  if (observation?.type === 'stepped') return JSON.stringify([observation.party, observation.text]);
+  return JSON.stringify({ ...observation, seq: 0, at: 0, cause: 0 });
+}
 
 const WITHOUT_VERDICTS = {
   property: undefined,

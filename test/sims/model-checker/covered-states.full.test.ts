@@ -45,7 +45,7 @@ function expectSameFindings({ draft, setting }: Pick<Mutant, 'draft' | 'setting'
 }
 
 test('the reference has fewer states', () => {
-  const setting = { name: '', judgedBy: 'steps', act: plainAct(2), bounds: allowing('child-crash') } as const;
+  const setting = { name: '', judgedBy: 'steps', act: plainAct(2), bounds: allowing('log-outage') } as const;
   const { plain, reduced } = expectSameFindings({ draft: REFERENCE, setting });
   expect(reduced).toBeLessThan(plain);
 });
