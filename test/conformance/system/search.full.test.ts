@@ -7,9 +7,9 @@ import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { runConformance } from '../../../runs/library/conformance.ts';
 import { folder } from '../../bin/folder.ts';
 import { searchRows, seedOr, sizeOf } from '../../search.ts';
-import { leftRunning } from './systems.ts';
+import { demoFile, leftRunning } from './systems.ts';
 
-const { finality, path, remove } = folder();
+const { finality, path, written, remove } = folder();
 afterAll(remove);
 afterEach(() => expect(leftRunning()).toEqual([]));
 
@@ -34,19 +34,21 @@ test(`the demonstration holds under ${RUNS} schedules, with PostgreSQL killed in
   expect(inMidCommit).not.toEqual([]);
 });
 
+/**
+ * As `builtin:reference+releasesByTimer`, with longer reservations. A busy machine can take the demonstration's one second for a composite,
+ * which then splits without any fault, or aborts before its fault.
+ */
+function plantedFile(): string {
+  const file = JSON.parse(readFileSync(demoFile('node'), 'utf8'));
+  file.sinks.hotel.run += ' --release-on-timer';
+  return written('planted.system.json', JSON.stringify({ ...file, limits: { ttlMs: 3_000 } }));
+}
+
 test.each(['one', ...searchRows(['two', 'three'])])(
   'the planted split is found from seed %s, shrunk, drawn and replayed',
   (seed) => {
     const search = ['--search-only', '--runs', '60', '--seed', seed, '--jobs', '2', '--max-failures', '2'];
-    const run = finality([
-      'test',
-      'system',
-      'builtin:reference+releasesByTimer',
-      ...search,
-      '--json',
-      '--html',
-      'split.html',
-    ]);
+    const run = finality(['test', 'system', plantedFile(), ...search, '--json', '--html', 'split.html']);
     const { random }: ConformanceResult = JSON.parse(run.out);
     const split = random?.found.find(({ breaks }) => breaks?.includes('CEF-THM-T1'));
     process.stdout.write(`seed ${seed}: schedule ${split?.run}, shrunk to ${JSON.stringify(split?.faults)}\n`);
