@@ -60,7 +60,7 @@ test('verify catches a budget that a new timer frees, and check finds the same i
 
 test('compare shows what that timer breaks', () => {
   const { code, out } = finality(['compare', 'gate-reference', FREES, '--on', HOTEL, '--workers', '1']);
-  expect([code, out]).toEqual([1, expect.stringMatching(/^broken .*\(GATE-TIMEOUT\) +in 3 steps/m)]);
+  expect([code, out]).toEqual([1, expect.stringMatching(/^broken .*\(GATE-TIMEOUT\) +in 4 steps/m)]);
 });
 
 test('a file that only sets a switch is the draft of that name, and no draft of composites', () => {

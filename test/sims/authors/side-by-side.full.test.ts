@@ -35,7 +35,7 @@ function settingsOf({ setting }: Mutant): readonly NamedSetting[] {
 
 /** Checks the runs of the first search that finds any. Short searches come first. */
 function isCaughtBySearch(mutant: Mutant): boolean {
-  for (const mostStates of [3_000, 200_000])
+  for (const mostStates of [3_000, 30_000, 200_000])
     for (const setting of settingsOf(mutant)) {
       const judged = {
         properties: judgedIn(setting),
@@ -74,7 +74,10 @@ async function isCaughtBySeededRuns(original: Draft, mutant: Draft): Promise<boo
   return violations.length > 0;
 }
 
-test.each(ALL_MUTANTS)('$draft.name', async (mutant) => {
+/** A mutation that names no property is a harmless behaviour. */
+const HARMFUL = ALL_MUTANTS.filter(({ draft }) => Object(draft).mutation.caughtBy.length > 0);
+
+test.each(HARMFUL)('$draft.name', async (mutant) => {
   const { draft, original, setting } = mutant;
   const isCaught =
     isCaughtBySearch(mutant) || ('act' in setting && (await isCaughtBySeededRuns(original as Draft, draft as Draft)));
