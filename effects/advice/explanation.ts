@@ -18,7 +18,7 @@ import { jobStepsOf, whyJobIsUndone, withAdviceOnTraces } from './lost-jobs.ts';
 import { markOf, type Row } from './rows.ts';
 import { programNote, shownEvents } from './shown-events.ts';
 import { traceOf } from './trace.ts';
-import { whyAcrossEdges } from './why-edges.ts';
+import { isStuckAtCall, whyAcrossEdges } from './why-edges.ts';
 import { whySeen } from './why-seen.ts';
 
 /** Of the reads and writes of the affected record, the first screen of a report has the last so many. */
@@ -70,7 +70,8 @@ export function explain(
     const finding = diagnose(violation, spec, history);
     const failure = new FailureContext(finding, events, lanes, spec);
     const isSum = finding.reason.code === 'invariant/sum';
-    const isOfEdges = isSum || (isAcrossServices && finding.reason.code === 'unexplained');
+    const isStuck = finding.reason.code === 'served/accepted' && isStuckAtCall(failure.calls);
+    const isOfEdges = isSum || isStuck || (isAcrossServices && finding.reason.code === 'unexplained');
     const pattern =
       whyBranchesDiffer(failure, history) ??
       (isOfEdges

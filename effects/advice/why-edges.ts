@@ -264,7 +264,7 @@ function actedMeanwhile({ events, writes }: Trace): Pattern | undefined {
 }
 
 /** A service answers a call with an error of its own in every try, so the saga never gets past that call. */
-function keepsFailing({ calls, hit }: Trace): Pattern | undefined {
+function keepsFailing({ calls, hit }: Pick<Trace, 'calls' | 'hit'>): Pattern | undefined {
   const isOwnError = (call: CallEvent) => call.fault === null && call.status !== undefined && isUnclear(call);
   const betweenServices = calls.filter(({ sort }) => sort === 'call' || sort === 'read');
   /** An inner call comes after the call that passes its error on. */
@@ -277,6 +277,10 @@ function keepsFailing({ calls, hit }: Trace): Pattern | undefined {
   }
   return undefined;
 }
+
+/** For a run without faults. */
+export const isStuckAtCall = (calls: readonly CallEvent[]): boolean =>
+  keepsFailing({ calls, hit: undefined }) !== undefined;
 
 function halfDone({ hit, suspects, missing }: Trace): Pattern | undefined {
   if (hit === undefined || missing.length === 0 || suspects.length === 0) return undefined;

@@ -28,7 +28,8 @@ describe('a failure', () => {
 > 1  program POST /payments, key order-1/authorize: pay pay_1 is held; the reply was cut after its headers
 > 2  program exited with 1, which means "failed"
   Cause   POST /payments took effect and got no clear answer, yet the program reported failure`);
-    expect(out).toContain('  Faults  reply-cut at pay.prepare#1; 1 more schedule does the same harm');
+    expect(out).toContain('  Faults  reply-cut at pay.prepare#1\n');
+    expect(out).toContain('  Also    reply-cut at pay.commit#1: pay is left standing');
     for (const report of ['junit.xml', 'report.html'])
       expect(readFileSync(join(path, report), 'utf8')).toContain('pay is left held');
     finality(['gate', '--write-policy', 'policy.json', 'latest']);
