@@ -1,6 +1,6 @@
 /** The batches of known faults: which faults each has, and how to run a faulty program or its repaired twin. */
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { FaultName } from '../../../harness/search/faults.ts';
 import { type EffectsOptions, type EffectsTested, testEffects } from '../../../runs/library/effects.ts';
@@ -127,7 +127,7 @@ const WRONG_JOBS = [
   { queue: 'graphile', fault: 'rival', rule: 'SAGA-SUCCESS.charge' },
 ];
 
-/** The wrong job on each queue of examples/workers. A fault is named `QUEUE`, or `QUEUE/clock`, which has version 2 of the file. */
+/** The wrong job on each queue of examples/workers. A fault is named `QUEUE` or `QUEUE/clock`. */
 export const QUEUE_JOBS: Batch = {
   folder: 'queues',
   faults: WRONG_JOBS.flatMap(({ queue, fault, rule }) =>
@@ -136,9 +136,7 @@ export const QUEUE_JOBS: Batch = {
   prepare: () => installIn(QUEUES),
   programOf(name, twin) {
     const [queue = '', clock] = name.split('/');
-    return {
-      file: shopOnQueue(queue, twin === 'faulty' ? 'wrong' : 'right', clock ? { clock: '1h' } : {}, clock ? 2 : 3),
-    };
+    return { file: shopOnQueue(queue, twin === 'faulty' ? 'wrong' : 'right', clock ? { clock: '1h' } : {}) };
   },
 };
 
@@ -191,22 +189,19 @@ export const VENDURE: Batch = {
     { name: 'paid-refund-failed', rules: ['SAGA-LEAK.refund'], search: { only: 'deaf' } },
   ],
   prepare: () => installIn(join(ROOT, 'examples/vendure')),
-  programOf: () => ({ file: join(ROOT, 'examples/vendure/vendure.effects.yaml') }),
+  programOf: () => ({ file: exampleInVersion2('vendure/vendure') }),
   isOnlyContained: true,
 };
 
-/** Tryton has no repaired twin. A fault is named after its file in examples/tryton, with `/2` for version 2 of that file. */
+/** Tryton has no repaired twin. A fault is named after its file in examples/tryton. `close` was recorded for version 2, and `today/close` is the present file. */
 export const TRYTON: Batch = {
   folder: 'tryton',
-  faults: ['close', 'close/2'].map((name) => ({
-    name,
-    rules: ['EFFECT-INVARIANT.closed-stock-is-right'],
-    search: { only: 'rival' },
-  })),
+  faults: [{ name: 'close', rules: ['EFFECT-INVARIANT.closed-stock-is-right'], search: { only: 'rival' } }],
   programOf: (name) => ({
-    file: name.endsWith('/2')
-      ? exampleInVersion2(`tryton/${dirname(name)}`)
-      : join(ROOT, `examples/tryton/${name}.effects.yaml`),
+    file:
+      name === 'close'
+        ? exampleInVersion2('tryton/close')
+        : join(ROOT, `examples/tryton/${basename(name)}.effects.yaml`),
   }),
 };
 

@@ -2,11 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { pooled } from '../../../harness/search/pooled.ts';
 import { searchTest } from '../../search.ts';
-import { failedIn, reasonIn } from '../tested.ts';
+import { failedIn, reasonIn, tester } from '../tested.ts';
+import { shopOnQueue } from '../workers/files.ts';
 import { QUEUE_JOBS } from './batches.ts';
 import { replayerOf } from './replay.ts';
 
 const { replay, expectCaught, expectFound, expectTwinHolds } = replayerOf(QUEUE_JOBS);
+const { tested } = tester();
 
 const REPLAYS = 20;
 /** A replay mostly waits, and should hold on a busy machine. */
@@ -41,6 +43,16 @@ for (const fault of QUEUE_JOBS.faults)
       expect(reasonIn(result, rule), text).toEqual(REASONS_IN_REPLAY[queue]);
       await expectTwinHolds(fault);
     });
+
+    if (fault.name === queue)
+      test('the wrong job also fails in version 3 of the file, which the example has', async () => {
+        const { result, text } = await tested(shopOnQueue(queue, 'wrong', {}, 3), {
+          ...fault.search,
+          jobs: 1,
+          failFast: true,
+        });
+        expect(failedIn(result), text).toContain(rule);
+      });
 
     searchTest(
       `the search finds the wrong job, and ${REPLAYS} replays fail`,

@@ -1,7 +1,7 @@
 /** Tryton's stock module, as Debian has it, through psycopg2. `.ci/full` installs it. */
 import { expect, test } from 'vitest';
 import type { EffectsTested } from '../../../runs/library/effects.ts';
-import { IS_SEARCH, searchRows, searchTest } from '../../search.ts';
+import { IS_SEARCH, searchTest } from '../../search.ts';
 import { failedIn, reasonIn } from '../tested.ts';
 import { faultIn, TRYTON } from './batches.ts';
 import { replayerOf } from './replay.ts';
@@ -17,12 +17,12 @@ function expectWrongStock({ result, text }: EffectsTested): void {
 }
 
 /** Each job sets up a database of its own, which takes minutes. */
-test.each(['close', ...searchRows(['close/2'])])(
-  '%s: closes a period without a move that is booked at the same time',
-  async (name) => expectWrongStock(await expectCaught(faultIn(TRYTON, name), { jobs: 1 })),
-);
+test('closes a period without a move that is booked at the same time', async () =>
+  expectWrongStock(await expectCaught(faultIn(TRYTON, 'close'), { jobs: 1 })));
 
-searchTest('the search finds the missing move', async () => expectWrongStock(await run('close', 'faulty', SEARCH)));
+searchTest('the search finds the missing move', async () =>
+  expectWrongStock(await run('today/close', 'faulty', SEARCH)),
+);
 
 searchTest('never assigns the last lamp twice', async () => {
   const { exitCode, result, text } = await run('assign', 'repaired', SEARCH);

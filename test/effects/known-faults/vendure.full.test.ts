@@ -1,10 +1,11 @@
 /** Vendure with its Stripe plugin, as npm has them. examples/vendure/README.md traces each failure to their source. */
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { FaultName } from '../../../harness/search/faults.ts';
 import { type EffectsTested, testEffects } from '../../../runs/library/effects.ts';
 import { searchTest } from '../../search.ts';
-import { exampleInVersion2, installIn } from '../examples.ts';
+import { installIn } from '../examples.ts';
 import { CAN_CONTAIN, failedIn, reasonIn, tester } from '../tested.ts';
 import { VENDURE } from './batches.ts';
 import { replayerOf } from './replay.ts';
@@ -44,9 +45,13 @@ describe.runIf(CAN_CONTAIN)('Vendure', () => {
   );
 
   searchTest(
-    'has three faults in version 2 of its file, and is blamed for no other',
+    'has three faults, and is blamed for no other',
     async () => {
-      const path = written({ ...exampleInVersion2('vendure/vendure'), without: SLOW });
+      const file = readFileSync(`${FOLDER}/vendure.effects.yaml`, 'utf8');
+      const path = written(
+        `${file}cwd: ${JSON.stringify(FOLDER)}\nwithout: [${SLOW.join(', ')}]\n`,
+        'vendure.effects.yaml',
+      );
       expectThreeFaults(await testEffects(path, { depth: 1, jobs: 2, contain: true }));
     },
     LIMIT_MS,

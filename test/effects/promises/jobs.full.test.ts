@@ -35,6 +35,7 @@ test('a vanished job is only a warning beside a store whose dead letters cannot 
 test('the cause of a stuck saga is the call that always fails', async () => {
   const file = server({ TRIES: '3', BANK_URL: '{bank.url}/closed' }, { bank: API });
   const { exitCode, text } = await tested({ ...file, effects: {}, books: BOOKS, limits: { runMs: 10_000 } }, OUTAGE);
-  const cause = /Cause api sent POST \/closed\/payouts to bank, which answered 503 in every try/;
+  const cause =
+    /Cause api sent POST \/closed\/payouts to bank, which answered 503( in every try)?, without a fault at that call/;
   expect([exitCode, flat(text)]).toEqual([1, expect.stringMatching(cause)]);
 });
