@@ -157,7 +157,7 @@ const STATEMENT_CASES = ([...HOOKS, 'reverse'] as const).map((hook) =>
   define(
     `${hook.toLowerCase()}-statements`,
     `${hook} is stopped before each of its statements, and meets a concurrent call or a fault.`,
-    ['database', ...NEEDS_OF_HOOK[hook]],
+    [...NEEDS_OF_HOOK[hook], 'database'],
     (trial) => meetStoreFaults(trial, hook),
   ),
 );

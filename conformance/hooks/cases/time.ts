@@ -15,9 +15,13 @@ export const WITHOUT_TIME = 'a release on a timeout, and keys that are forgotten
 const LEFT_MS = 45_000;
 const LEAST_LEFT_MS = 10_000;
 const MORE_THAN_A_DAY_MS = 25 * 3_600_000;
+/** The extra minutes keep a reservation alive at first, if the hooks drop the whole days of its length. */
+const LONG_HOLD_MS = 2 * 24 * 3_600_000 + 600_000;
 const LATE_TRIES = 3;
 
 const KILLED_IN_SKIP = `${WITHOUT_TIME}, by a timer: an uncaught error ended the hooks while time was skipped`;
+const LONGER_LIMITS =
+  'a fixed limit of more than an hour on the life of a reservation, which matters if a coordinator asks for a longer TTL';
 const CLOCKS_DISAGREE =
   'the hooks do not work while their clock and that of their service or store disagree. A server that the test starts moves with them';
 
@@ -80,10 +84,15 @@ async function restarted({ driver, canKill }: HooksTrial): Promise<boolean> {
   return true;
 }
 
-/** `since`: a time on the clock before which no open reservation was made. */
-export async function almostExpire(trial: HooksTrial, clock: HooksClock, order: Order, since: number): Promise<void> {
-  const { holdMs } = order.call;
-  const passed = `${Math.round((holdMs - LEFT_MS) / 1000)} s of the ${Math.ceil(holdMs / 1000)} s that reserve was given`;
+/** `since`: a time on the clock before which no open reservation was made. `holdMs`: how long the reservation must last. */
+export async function almostExpire(
+  trial: HooksTrial,
+  clock: HooksClock,
+  order: Order,
+  since: number,
+  holdMs = order.call.holdMs,
+): Promise<void> {
+  const passed = `${Math.round((holdMs - LEFT_MS) / 1000)} s of the ${Math.ceil(order.call.holdMs / 1000)} s that reserve was given`;
   await skip(trial, clock, since + holdMs - LEFT_MS, `${passed} pass`);
   const expectHeld = async (when: string): Promise<void> => {
     for (const each of trial.driver.history.orders) if (each.phase === 'held') each.outlived = 'a wait';
@@ -116,15 +125,27 @@ async function releasedOrders(trial: HooksTrial, { call: { act } }: Order): Prom
   return [wasHeld, await ended(trial, trial.driver.order({ act }), 'release')];
 }
 
+/** The hooks may decline a reservation for days. If they accept one, it must last at least as long as a usual reservation. */
+async function expectLongReservationToLast(trial: HooksTrial, clock: HooksClock, usualMs: number): Promise<void> {
+  const since = clock.now;
+  const order = trial.driver.order({ holdMs: LONG_HOLD_MS });
+  if ((await answered(trial, 'reserve', order)) !== 'done') return void (await answered(trial, 'release', order));
+  await almostExpire(trial, clock, order, since, usualMs);
+  await ended(trial, order, 'post');
+}
+
 export async function letTimePass(trial: HooksTrial): Promise<void> {
   const clock = await clockOrWhyNot(trial);
   if (typeof clock === 'string') throw withoutVerdict(trial, clock);
   const since = clock.now;
   const order = await held(trial);
+  const reservesInLedger = trial.canReserve && trial.driver.accounts !== undefined;
   if (trial.canReserve) await almostExpire(trial, clock, order, since);
+  if (trial.canReserve && !trial.driver.hasProviderRecords) trial.unseen.add(LONGER_LIMITS);
   const orders = [await ended(trial, order, 'post'), ...(await releasedOrders(trial, order))];
   for (const each of orders) await expectKnown(trial, each);
-  const abandoned = trial.canReserve && trial.driver.accounts !== undefined ? await held(trial, {}) : undefined;
+  if (reservesInLedger) await expectLongReservationToLast(trial, clock, order.call.holdMs);
+  const abandoned = reservesInLedger ? await held(trial, {}) : undefined;
   await skip(trial, clock, clock.now + MORE_THAN_A_DAY_MS, 'a day passes');
   await restarted(trial);
   /** It may have expired by now, and its money must come back exactly once either way. */
