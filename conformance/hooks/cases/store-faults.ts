@@ -9,7 +9,7 @@ import {
   LATE_RESERVE,
   OTHER_ORDERS,
   OVERTAKING_RELEASE,
-  STATEMENT_ERROR,
+  STORE_ERRORS,
   STORE_FAULTS,
 } from '../interruptions/table.ts';
 import { IN_STORES } from '../pause-points/pause-points.ts';
@@ -29,16 +29,16 @@ type Path = readonly [ready: (trial: HooksTrial) => Promise<Order>, rows: readon
 const PATHS: Readonly<Record<keyof Hooks, readonly Path[]>> = {
   reserve: [
     [fresh, ALL_ROWS],
-    [held, [OVERTAKING_RELEASE, STATEMENT_ERROR]],
+    [held, [OVERTAKING_RELEASE, ...STORE_ERRORS]],
   ],
   post: [[held, ALL_ROWS]],
   release: [
     [held, ALL_ROWS],
-    [fresh, [LATE_RESERVE, STATEMENT_ERROR]],
+    [fresh, [LATE_RESERVE, ...STORE_ERRORS]],
   ],
   lookUp: [
     [posted, ALL_ROWS],
-    [held, [STATEMENT_ERROR]],
+    [held, STORE_ERRORS],
   ],
   reverse: [[async (trial) => reversalOf(trial, await posted(trial)), ALL_ROWS]],
 };
@@ -57,12 +57,12 @@ async function conclude(trial: HooksTrial, attempt: Attempt): Promise<void> {
   await trial.money.audit();
 }
 
-/** Throws if the work, which has just begun, sends nothing to some store. A service that the test has started may own that store. */
+/** Throws if the work, which has just begun, sends nothing to some store. */
 export async function expectStoresInUse(trial: HooksTrial, work: Promise<unknown>): Promise<void> {
-  const { stores, service } = trial.driver.fixture;
-  const [, ...steps] = await Promise.all([work, ...stores.map((store) => store.stepsOf(work))]);
-  const unused = stores.find((_, index) => steps[index]?.length === 0);
-  if (unused !== undefined && service?.isStarted !== true) throw new NotJudged(unused.ifBypassed);
+  const { fixture } = trial.driver;
+  const [, ...steps] = await Promise.all([work, ...fixture.stores.map((store) => store.stepsOf(work))]);
+  const bypassed = fixture.bypassedStore(steps);
+  if (bypassed !== undefined) throw new NotJudged(bypassed.ifBypassed);
 }
 
 export async function meetStoreFaults(trial: HooksTrial, hook: keyof Hooks): Promise<void> {

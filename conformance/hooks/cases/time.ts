@@ -11,6 +11,8 @@ import type { HooksTrial } from '../trial/trial.ts';
 /** A line under `Not tested` begins so if no time was skipped. */
 export const WITHOUT_TIME = 'a release on a timeout, and keys that are forgotten after a day';
 
+/** One second short of whole minutes, so that hooks lose the most if they round down. */
+const HOLD_MS = 3_659_000;
 /** What is left of a reservation after the skip. It covers the calls that follow, and still exposes a fixed limit of one hour. */
 const LEFT_MS = 45_000;
 const LEAST_LEFT_MS = 10_000;
@@ -138,7 +140,8 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   const clock = await clockOrWhyNot(trial);
   if (typeof clock === 'string') throw withoutVerdict(trial, clock);
   const since = clock.now;
-  const order = await held(trial);
+  trial.driver.beginStory();
+  const order = await held(trial, { holdMs: HOLD_MS });
   const reservesInLedger = trial.canReserve && trial.driver.accounts !== undefined;
   if (trial.canReserve) await almostExpire(trial, clock, order, since);
   if (trial.canReserve && !trial.driver.hasProviderRecords) trial.unseen.add(LONGER_LIMITS);

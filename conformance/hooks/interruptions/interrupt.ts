@@ -118,7 +118,8 @@ export async function interrupt(
   async function applyRow(pause: Pause, open: Promise<Answered>): Promise<Partial<Attempt>> {
     /** The provider's server reports a fault together with its request. */
     const isReportedByProvider = source.kind === 'request' && row.fault !== undefined;
-    if (!isReportedByProvider) announce(pause);
+    if (isReportedByProvider) driver.fixture.beforeFault();
+    else announce(pause);
     if (plannedRivals.length > 0) {
       const resume = (): void => {
         if (source.kind !== 'moment') driver.note('fault', 'the call that was stopped goes on');

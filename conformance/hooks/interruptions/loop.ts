@@ -1,6 +1,7 @@
 /**
  * The loop of all cases that interrupt a call. It watches two usual calls to find their pause points. Then, for each row of `table.ts`
- * and each point, it makes a new order, interrupts its call there, and lets the case take the order to an end.
+ * and each point, it makes a new order, interrupts its call there, and lets the case take the order to an end. A row is tried only
+ * at the kinds of points in its `at`, so a case must select rows for every kind.
  */
 import { preciseTime } from '../../../io/clock.ts';
 import type { Hooks } from '../../../kit/sink/hooks.ts';

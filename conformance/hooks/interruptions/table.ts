@@ -166,7 +166,7 @@ const alsoAtRetries = (first: FaultRow, then: FaultRow = first): FaultRow => ({
   applies: (...call) => [first, then].every((row) => row.applies?.(...call) !== false),
 });
 
-export const STATEMENT_ERROR = faultRow('statement-error', ['statement'], {
+const STATEMENT_ERROR = faultRow('statement-error', ['statement'], {
   effect: 'never',
   reply: 'conflict',
   text: 'the database responds with an error',
@@ -190,12 +190,26 @@ const STORE_REPLY_LOST = faultRow('statement-reply-lost', IN_STORES, {
   text: 'the store carries that out, but its reply is lost',
 });
 
+const CONNECTIONS_CUT: Interruption = {
+  ...alsoAtRetries(CONNECTION_CUT),
+  name: 'connections-cut',
+  at: ['store write'],
+};
+const CUT_WITHOUT_READER: Interruption = { ...CONNECTION_CUT, at: ['store write'] };
+
+/** The fewest rows that show an error to the hooks in every kind of store. */
+export const STORE_ERRORS: readonly Interruption[] = [
+  STATEMENT_ERROR,
+  CUT_WITHOUT_READER,
+  { ...CONNECTIONS_CUT, afterRetryOf: CUT_WITHOUT_READER },
+];
+
 export const STORE_FAULTS: readonly Interruption[] = [
   STATEMENT_ERROR,
   { ...LOCK_TIMEOUT, hooks: WRITES },
   CONNECTION_CUT,
   STORE_REPLY_LOST,
-  { ...alsoAtRetries(CONNECTION_CUT), name: 'connections-cut', at: ['store write'] },
+  CONNECTIONS_CUT,
   { ...alsoAtRetries(STORE_REPLY_LOST), name: 'replies-lost', at: ['store write'] },
 ];
 

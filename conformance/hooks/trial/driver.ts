@@ -8,6 +8,7 @@ import { formOf, hear, type Transport } from '../../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
 import { keyOf } from '../../../kit/sink/provider-key.ts';
 import { Fixture, type Hooked, inOtherFixture } from '../fixture/fixture.ts';
+import { KILLED } from '../fixture/instances.ts';
 import { Accounts, type Charge, CURRENCY, newAccount } from '../money/accounts.ts';
 import type { ProviderServer } from '../provider/provider-server.ts';
 import {
@@ -55,6 +56,8 @@ export class HooksDriver {
   openCalls = 0;
   onResponse: (called: Answered) => void = () => {};
   private readonly unanswered = new Set<Called>();
+  /** A function goes on after an uncaught error or `process.exit`. A process would not, so nobody hears what these calls return. */
+  private readonly openAtDeath = new WeakSet<Called>();
   private readonly hooked: Hooked;
   private readonly options: TrialOptions;
   /** Nothing may start the hooks again before their folder is rolled back. */
@@ -69,7 +72,10 @@ export class HooksDriver {
       (skipsTime ? undefined : options.spare?.take(Fixture)) ??
       new Fixture(hooked, options, { skipsTime, watchesSockets: records === null });
     this.fixture.namesOfOrders = () => this.history.orders.slice(-RECENT_ORDERS).flatMap(namesOf);
-    this.fixture.onDriverError = () => void this.kill();
+    this.fixture.onDriverError = () => {
+      for (const called of this.unanswered) this.openAtDeath.add(called);
+      void this.kill();
+    };
     this.provider = this.fixture.provider;
     this.provider.serve(this.history, () => this.kill());
   }
@@ -128,9 +134,9 @@ export class HooksDriver {
     return this.history.calls.some(({ sent }) => sent.length > 0);
   }
 
-  /** PostgreSQL and MySQL free the locks of a lost connection at once. Another store may keep them until their lease is over. */
+  /** A store, or a row in it, may keep the lock of a lost connection until its lease is over. */
   noteLostConnection(): void {
-    if (this.fixture.stores.some(({ kind }) => kind === 'store write')) this.history.connectionLostAt = preciseTime();
+    if (this.fixture.stores.length > 0) this.history.connectionLostAt = preciseTime();
   }
 
   /** Whether a kill would break a call off. */
@@ -203,6 +209,7 @@ export class HooksDriver {
       });
       return fixture.connection.send(hook, call, timeout);
     };
+    if (plan !== undefined) fixture.beforeFault();
     const ended = hear(send, hook, call, TIMEOUT_MS);
     const overlaps = [...this.unanswered];
     const called: Called = {
@@ -219,7 +226,8 @@ export class HooksDriver {
     this.unanswered.add(called);
     history.calls.push(called);
     history.events.push({ type: 'call', called });
-    const heard = await ended.finally(() => this.unanswered.delete(called));
+    const returned = await ended.finally(() => this.unanswered.delete(called));
+    const heard = this.openAtDeath.has(called) ? KILLED : returned;
     called.endedAt = preciseTime();
     if (hook !== 'lookUp' && isClear(heard.outcome))
       power?.committed(fixture.dataDir, `${name} answered ${heard.outcome}`);

@@ -68,10 +68,11 @@ export function whyTimeStands({ target, power }: TrialOptions, { file }: Source)
 export async function whyJobsMustNotRunEarly(driver: HooksDriver, paying: Promise<Order>): Promise<string | undefined> {
   const { stores, service } = driver.fixture;
   const [order, ...steps] = await Promise.all([paying, ...stores.map((store) => store.stepsOf(paying))]);
-  const isRelayed = driver.hasSentRequests || steps.flat().length > 0;
+  const bypassesStore = driver.fixture.bypassedStore(steps) !== undefined;
+  const isRelayed = !bypassesStore && (driver.hasSentRequests || steps.flat().length > 0);
   if (isRelayed || (await driver.lookUpElsewhere(order)) === 'absent') return undefined;
+  if (bypassesStore) return 'the hooks do not connect to `databaseUrl`, so their books may be in any database';
   if (service !== undefined) return 'the hooks do not call `providerUrl`, so their books may be at any service';
-  if (stores.length > 0) return 'the hooks do not connect to `databaseUrl`, so their books may be in any database';
   return 'the books are not in `dataDir` (FINALITY_DATA_DIR), and the hooks reach them through no relay of the test';
 }
 

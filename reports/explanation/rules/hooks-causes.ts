@@ -97,7 +97,7 @@ const AFTER_RIVALS: readonly CauseRow[] = [
     when: { after: ['rival of another key'] },
     cause:
       'an update is lost: a call writes what it has read earlier, such as the balance, although a call for another order has changed that since',
-    fix: `change the balance by a relative update, or lock the account from the read to the write, and share no variable between calls. ${SHARED_LOCK}`,
+    fix: `change the balance by one relative update that also checks the funds, or lock the account from the read to the write, and share no variable between calls. ${SHARED_LOCK}`,
   },
   {
     codes: ['wrong-balance', 'twice'],
@@ -167,6 +167,12 @@ const AFTER_FAULTS: readonly CauseRow[] = [
     fix: 'if release finds nothing, let it make the reservation under the idempotency key that every try of reserve has, and void it. A mark in your own books cannot stop a request that is on its way',
   },
   {
+    codes: ['overtaken'],
+    when: { after: WITHOUT_EFFECT, interrupted: ['release'], response: ['done'] },
+    cause: 'release answers done although one of its writes has failed, so nothing stops a late reserve',
+    fix: 'let release answer unknown unless it has stored that the key is released',
+  },
+  {
     codes: ['wrong-balance'],
     when: { after: FAULTS, moved: ['too little'], response: ['done', 'absent'] },
     cause:
@@ -230,7 +236,7 @@ const AFTER_FAULTS: readonly CauseRow[] = [
     when: { after: FAULTS_AND_KILLS },
     cause:
       'the interrupted {interrupted} leaves a state that later calls cannot handle: work that is half done or done already, a lock, or a broken connection',
-    fix: 'let a repeat finish or recognise that work, give each lock an expiry, and reconnect after an error',
+    fix: 'let a repeat finish or recognise that work, give each lock an expiry that is short in the test, and reconnect after an error',
   },
 ];
 

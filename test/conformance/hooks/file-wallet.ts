@@ -62,7 +62,8 @@ export const wallet =
         if (typeof account !== 'string' || (is('limit') && amount > 5_000)) return 'refused';
         if (add(books, account, 0) < amount && !is('overdraws')) return 'refused';
         add(books, account, -amount);
-        const life = is('drops whole days') ? seconds % 86_400 : Math.min(seconds, is('limit') ? 7200 : seconds);
+        const asked = is('rounds down to minutes') ? seconds - (seconds % 60) : seconds;
+        const life = is('drops whole days') ? asked % 86_400 : Math.min(asked, is('limit') ? 7200 : asked);
         books.holds[key] = { state: 'held', account, amount, at: Date.now(), seconds: life };
         return 'done';
       }),

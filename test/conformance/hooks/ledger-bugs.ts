@@ -11,6 +11,7 @@ export const WALLET_BUGS: Readonly<Record<string, Bug>> = {
   'sleeping sweeper': ['reserve', 'hold-ends-early', 'time'],
   'sweeps at its start': ['reserve', 'hold-ends-early', 'time'],
   'drops whole days': ['reserve', 'hold-ends-early', 'time'],
+  'rounds down to minutes': ['reserve', 'hold-ends-early', 'time'],
   'lazy expiry': ['reserve', 'hold-ends-early', 'time'],
   'purges posted': ['lookUp', 'forgets-key', 'time'],
   'purges released': ['reserve', 'forgets-key', 'time'],
