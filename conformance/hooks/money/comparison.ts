@@ -96,6 +96,18 @@ export class MoneyComparison {
     return account === undefined || (await lasting(() => this.differenceIn(account))) === undefined;
   }
 
+  /** Whether `paid` shows that an unanswered post of this order has taken effect. Every other order of the account must be certain. */
+  async showsPayment(order: Order): Promise<boolean> {
+    const { accounts } = this.driver;
+    const charge = accounts?.of(order);
+    if (accounts === undefined || charge === undefined || accounts.hasForeignAct) return false;
+    const isUnansweredPost = order.phase === 'posting' && this.positions.get(order)?.doubt === 'post';
+    const others = [...charge.account.orders.keys()].filter((each) => each !== order);
+    if (!isUnansweredPost || order.parent !== undefined || !this.isCertain(others)) return false;
+    const paidBefore = this.dueIn(charge.account).paid;
+    return paidBefore !== undefined && (await accounts.balanceOf(charge.account)).paid === paidBefore + charge.amount;
+  }
+
   /** The account of this order is not compared, unless it gets a further call. */
   forget(order: Order): void {
     const account = this.driver.accounts?.of(order)?.account;

@@ -215,7 +215,7 @@ export class HooksTrial extends Trial {
    */
   async together(calls: readonly Call[], send?: () => Promise<readonly Answered[]>): Promise<readonly Answered[]> {
     const { driver } = this;
-    const before = await Promise.all(calls.map(([, order]) => this.review(order)));
+    const before = await Promise.all(calls.map((call) => this.countBefore(call)));
     const withCount = async (called: Answered) => ({ called, after: await driver.count(called.order) });
     const answered = await Promise.all(
       send === undefined ? calls.map((each) => driver.ask(...each).then(withCount)) : (await send()).map(withCount),
@@ -232,6 +232,13 @@ export class HooksTrial extends Trial {
     }
     await this.money.afterCalls();
     return all;
+  }
+
+  /** A service shows no records of its keys, so its ledger tells whether a lookup must find a payment. */
+  private async countBefore([hook, order]: Call): Promise<Count> {
+    const count = await this.review(order);
+    const asksLedger = hook === 'lookUp' && count.posted === undefined && this.driver.fixture.service !== undefined;
+    return asksLedger && (await this.money.showsPayment(order)) ? { ...count, posted: 1 } : count;
   }
 
   async call(hook: HookName, order: Order, plan?: Plan): Promise<Answered> {

@@ -96,8 +96,8 @@ const AFTER_RIVALS: readonly CauseRow[] = [
     codes: ['wrong-balance'],
     when: { after: ['rival of another key'] },
     cause:
-      'an update is lost: a call writes what it has read earlier, such as the balance, although a call for another order has changed that since',
-    fix: `change the balance by one relative update that also checks the funds, or lock the account from the read to the write, and share no variable between calls. ${SHARED_LOCK}`,
+      'an update is lost: a call writes what it has read earlier, such as the balance, although a call for another order has changed that since, or the store rejects a conditional write and the call does not notice',
+    fix: `change the balance by one relative update that also checks the funds, or lock the account from the read to the write, and share no variable between calls. Retry a conditional write that was rejected. ${SHARED_LOCK}`,
   },
   {
     codes: ['wrong-balance', 'twice'],
@@ -177,7 +177,7 @@ const AFTER_FAULTS: readonly CauseRow[] = [
     when: { after: FAULTS, moved: ['too little'], response: ['done', 'absent'] },
     cause:
       '{interrupted} answers {response} although one of its writes has failed: the error is ignored, or a retry skips that write',
-    fix: 'let {interrupted} check the result of each request or write, and answer unknown unless all have succeeded',
+    fix: 'let {interrupted} check the result of each request or write, and answer unknown unless all have succeeded. If a client retries by itself, make the writes one atomic step',
   },
   ...([{ codes: ['twice', 'revived'] }, { codes: ['wrong-balance'], moved: ['too much'] }] as const).map(
     ({ codes, ...facts }): CauseRow => ({
@@ -217,7 +217,7 @@ const AFTER_FAULTS: readonly CauseRow[] = [
     when: { after: ['lost reply'], at: ['provider'], interrupted: ['post'], response: ['unknown', 'not now'] },
     cause:
       '{interrupted} is interrupted between two of its writes, the first one stays, and later calls take that write for the whole',
-    fix: 'let one request do the whole step. Or let lookup answer done only after the last write, and let a repeat make the missing writes',
+    fix: 'let one request do the whole step. Or let lookup answer done exactly if the money has moved, make that the last write, and let a repeat make the missing writes',
   },
   {
     codes: ['look-up-lags'],

@@ -57,6 +57,7 @@ export const wallet =
     return {
       reserve: atomic((books, { key, act, seconds }) => {
         const [account, amount] = is('stock') ? [act.sku, Number(act.quantity)] : [act.account, Number(act.amount)];
+        if (is('rounds down to minutes')) expire(books);
         if (is('lazy expiry')) expire(books, 3600);
         if (books.holds[key]) return books.holds[key].state === 'released' ? 'refused' : 'done';
         if (typeof account !== 'string' || (is('limit') && amount > 5_000)) return 'refused';

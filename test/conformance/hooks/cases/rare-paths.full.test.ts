@@ -87,6 +87,18 @@ test('a lookup that exits after a failed request passes', async () => {
   expect(exit).toHaveReturned();
 });
 
+test('a lookup that trusts its own notes fails once the ledger shows the payment', async () => {
+  const notes = new Set<string>();
+  const withNotes: CreateHooks = (setting) => {
+    const hooks = createHooks(setting);
+    const post = (fields: HookFields) =>
+      hooks.post(fields).then((outcome: unknown) => notes.add(fields.key) && outcome);
+    return { ...hooks, post, lookup: ({ key }: HookFields) => (notes.has(key) ? 'done' : 'absent') };
+  };
+  const { result, text } = await tested(withNotes, 'lookup-meets-faults', WITH_SERVICE);
+  expect(blamedIn(result), text).toEqual(['lookUp hooks/look-up-lags']);
+});
+
 async function portOfSilentStore(): Promise<number> {
   const server = createServer((socket) => socket.resume()).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
