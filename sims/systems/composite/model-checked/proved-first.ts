@@ -10,7 +10,7 @@ import { Attempt } from '../../../prover/attempt.ts';
 import { eachUpTo } from '../proved/faults.ts';
 import { problemsOf } from '../proved/provable.ts';
 import type { CompositeBounds } from './bounds.ts';
-import { faultsOfAllScenes, smaller } from './small-closure.ts';
+import { countSpecialChildren, faultsOfAllScenes, smaller } from './small-closure.ts';
 
 /** The memories of these monitors multiply the states of a search. Theorem 1, NoSplit and NO-TIMEOUT-RELEASE are always searched. */
 const COSTLY_MONITORS: readonly PropertyId[] = ['I3', 'I4', 'A1', 'A3', 'DURA', 'LIFE', 'HOLD'];
@@ -41,10 +41,10 @@ export function* provingCostlyMonitors(draft: Draft, act: Act, bounds: Composite
 
 /** Whether Theorem 2 is proved for the children and the faults of every scene of `closingSmall`. */
 export function* provingClosure(draft: Draft, act: Act): Slices<boolean> {
-  /** The ranking follows a required child that prepares. */
-  if (countPreparing(act) === 0) return false;
-  /** If the first or the last child has a machine of its own, a lone child may be of a kind that no pair has. */
-  const sizes = draft.written?.starts === undefined ? [2] : [2, 1];
+  const special = countSpecialChildren(draft);
+  /** The ranking follows a required child that prepares, and a proof for any number of children needs one of each machine. */
+  if (countPreparing(act) <= special) return false;
+  const sizes = special === 0 ? [2] : [special + 1, special];
   const acts = sizes.map((size) => smaller(act, size));
   const proved = yield* provedAmong(['T2'], draft, acts, faultsOfAllScenes(draft));
   return proved.includes('T2');

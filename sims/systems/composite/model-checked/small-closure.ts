@@ -27,8 +27,12 @@ export const CUT_OFF = { children: 1, bounds: { unreachable: true } } as const;
 const MOST_STATES = 60_000;
 
 /** In words, for a report. */
-export const SMALL_SCENES =
-  'in small composites of at most 2 children that can prepare, with a crash, an outage, a lost message and refusals';
+const scenesText = (children: number): string =>
+  `in small composites of at most ${children} children that can prepare, with a crash, an outage, a lost message and refusals`;
+
+export const SMALL_SCENES = scenesText(2);
+export const smallScenesText = (draft: Draft, act: Act): string =>
+  scenesText(Math.max(2, Math.min(countSpecialChildren(draft) + 1, act.children.length)));
 
 /** The first children that can prepare, and one child of each other kind. */
 export function smaller(act: Act, preparing: number): Act {
@@ -38,8 +42,17 @@ export function smaller(act: Act, preparing: number): Act {
   return withChildren(act, (index) => isKept[index] === true);
 }
 
-const scenesOf = (draft: Draft): typeof SCENES =>
-  fairnessOf(draft).owesNoAnswer === true ? [...SCENES, CUT_OFF] : SCENES;
+/** How many of the first and the last child have a machine of their own. */
+export const countSpecialChildren = ({ written }: Draft): number => Object.keys(written?.starts ?? {}).length;
+
+/** A lone child runs only one of several machines, so one child of each machine also meets the faults that are otherwise left to a lone child. */
+function scenesOf(draft: Draft): typeof SCENES {
+  const cutOff = fairnessOf(draft).owesNoAnswer === true ? [CUT_OFF] : [];
+  const special = countSpecialChildren(draft);
+  const loneFaults = special === 0 ? [] : [{ logOutages: 1 }, { losses: 1 }, ...cutOff.map(({ bounds }) => bounds)];
+  const scenes = [...SCENES, ...cutOff, ...loneFaults.map((bounds) => ({ children: special + 1, bounds }))];
+  return scenes.filter(({ children }) => children >= special);
+}
 
 /** What a proof must cover in order to replace the scenes. */
 export const faultsOfAllScenes = (draft: Draft): CompositeBounds =>

@@ -32,7 +32,7 @@ import { BY_STEP } from './observer.ts';
 import { provingClosure, provingCostlyMonitors } from './proved-first.ts';
 import { searchableComposite } from './scene.ts';
 import { inSeededRuns } from './seeded-runs.ts';
-import { closingSmall, SMALL_SCENES } from './small-closure.ts';
+import { closingSmall, smallScenesText } from './small-closure.ts';
 import { unseen } from './unseen.ts';
 import { judged, judgedBeside, withoutOccasion } from './verdicts.ts';
 
@@ -110,7 +110,7 @@ export function* verifying(
   const isHeld = (id: PropertyId): boolean =>
     properties.some((each) => each.property === id && each.verdict === 'held');
   const proved = [...(isClosureProved ? ['T2'] : []), ...provedMonitors].filter(isHeld);
-  const closureScope = options.closure.kind === 'small' ? SMALL_SCENES : 'within the same bounds';
+  const closureScope = options.closure.kind === 'small' ? smallScenesText(draft, act) : 'within the same bounds';
   const result: VerificationResult = {
     draft: draft.name,
     composite: act.compositeId,

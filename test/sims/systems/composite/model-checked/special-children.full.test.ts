@@ -1,0 +1,40 @@
+/** Closure in `verify`, if the first or the last child has a machine of its own. */
+import { expect, test } from 'vitest';
+import type { DraftDefinition } from '../../../../../model/composite/draft-definition.ts';
+import { STRICT_EXAMPLE } from '../../../../../runs/inputs/examples.ts';
+import { verify } from '../../../../../runs/library/verify.ts';
+
+type Machines = NonNullable<DraftDefinition['machines']>;
+type Edit = NonNullable<Machines['child']>;
+
+/** A first or last child starts from the edited chart of all children. */
+const correct: Edit = ({ redraw }) =>
+  redraw(({ PREPARED }) => {
+    PREPARED.states.HOLD.states.casing.on['CAS.won'] = '#child.RELEASE_DUE';
+  });
+/** Only an outage of the log leads to this write. */
+const stuckInHold: Edit = ({ redraw }) =>
+  redraw(({ PREPARED }) => {
+    delete PREPARED.states.HOLD.states.casing.on['CAS.won'];
+  });
+
+async function closureOf(machines: Machines, children: number) {
+  const draft: DraftDefinition = { extends: 'reference', machines };
+  const { result } = await verify(STRICT_EXAMPLE, { draft, children, allow: 'none', runs: 0 });
+  if (result.proved?.includes('T2') === true) return 'proved';
+  return result.properties.find(({ property }) => property === 'T2')?.verdict;
+}
+
+test.each<[string, Machines, number, string]>([
+  ['an outage strikes the other children too', { child: stuckInHold, lastChild: correct }, 2, 'violated'],
+  ['a lone last child proves nothing of the others', { child: stuckInHold, lastChild: correct }, 1, 'held'],
+  ['a first and a last child are searched together', { firstChild: correct, lastChild: correct }, 2, 'held'],
+  ['with a child between them, closure is proved', { firstChild: correct, lastChild: correct }, 3, 'proved'],
+])('%s', async (_, machines, children, expected) => {
+  expect(await closureOf(machines, children)).toBe(expected);
+});
+
+test('a stuck child between the first and the last does not pass, even if its search is too large', async () => {
+  const closure = await closureOf({ child: stuckInHold, firstChild: correct, lastChild: correct }, 3);
+  expect(['violated', 'not judged']).toContain(closure);
+});
