@@ -44,7 +44,8 @@ function reorderedIn(now: Outline, before: Outline): Outline {
 }
 
 function guardAmong(outline: Outline, branch: OutlinedTransition): string {
-  const isFallback = branch.guard === '' && outline.some((each) => isSameHandler(each, branch) && each.guard !== '');
+  const earlier = outline.slice(0, outline.map(signatureOf).indexOf(signatureOf(branch)));
+  const isFallback = branch.guard === '' && earlier.some((each) => isSameHandler(each, branch) && each.guard !== '');
   return isFallback ? 'no other branch applies' : branch.guard;
 }
 

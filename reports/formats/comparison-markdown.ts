@@ -13,6 +13,9 @@ const MAX_STEPS = 80;
 const USUAL_FAULTS =
   'The usual faults are crashes of the coordinator and of children, outages of the log, and lost replies from the log.';
 
+const NOT_LISTED =
+  'This section does not list changes to the lengths of timers, to folds, to claims, or to the constants and functions that a guard or an action uses.';
+
 function changeSection(facts: readonly Named[]): readonly string[] {
   const named = (fact: string): string =>
     `<code>${literal(String(facts.find(({ name }) => name === fact)?.value))}</code>`;
@@ -22,9 +25,9 @@ function changeSection(facts: readonly Named[]): readonly string[] {
   ];
   const lead =
     tables.length === 0
-      ? `${named('draft')} has the same rules and transitions as ${named('compared with')}.`
+      ? `No difference between ${named('draft')} and ${named('compared with')} shows in their rules or in the text of their transitions.`
       : `${named('draft')} differs from ${named('compared with')} as follows.`;
-  return ['', '#### The change', '', lead, ...tables];
+  return ['', '#### The change', '', lead, ...tables, '', NOT_LISTED];
 }
 
 function claimsSection(facts: readonly Named[]): readonly string[] {

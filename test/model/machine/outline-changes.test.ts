@@ -26,6 +26,8 @@ test.each<[string, object, readonly object[]]>([
     { TICK: [EARLY, { ...LATE, actions: 'alert' }] },
     [{ change: 'changed', formerActions: '', actions: 'alert' }],
   ],
+  ['a fallback', { TICK: [EARLY, LATE, { target: 'posted' }] }, [{ guard: 'no other branch applies' }]],
+  ['a branch that overrides the others', { TICK: [{ target: 'posted' }, EARLY, LATE] }, [{ guard: '' }]],
   ['another order', { TICK: [LATE, EARLY] }, [{ change: 'reordered' }, { change: 'reordered' }]],
 ])('%s', (_, handlers, expected) => {
   expect(changesOf(chartWith(handlers))).toMatchObject(expected);
