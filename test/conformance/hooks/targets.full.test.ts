@@ -120,7 +120,7 @@ describe('a service, by its routes', () => {
     expect(run('gate', 'latest', '--policy', 'policy.json').code).toBe(0);
     expect(run('test', 'sink', file(alone('')), ...sources)).toMatchObject({
       code: 0,
-      text: expect.stringContaining('faults at a provider behind the hooks'),
+      text: expect.stringContaining('lost requests, lost replies and errors on the way to a service'),
     });
     expect(run('gate', 'latest', '--policy', 'policy.json')).toMatchObject({
       code: 1,
