@@ -36,7 +36,7 @@ test('a connector that reads the state is not blamed', async () => {
 });
 
 test('a connector that learns of a capture by a signed webhook passes, and fails without the webhook', async () => {
-  expect((await tested('notified', { webhook }, 'plain', 'at-once', 'side-by-side')).text).toContain('held: 3 passed');
+  expect((await tested('notified', { webhook }, 'plain', 'at-once', 'restarts')).text).toContain('held: 3 passed');
   expect(blamedIn((await tested('notified', {}, 'plain')).result)).toEqual(['lookUp hooks/look-up-lags']);
 });
 
