@@ -1,7 +1,7 @@
 /** What all functions of the library share: how a run is watched, what it leaves on disk, and what it returns. */
 import {
-  checksOf,
   formatted,
+  oneLine,
   type Paint,
   PLAIN,
   partText,
@@ -12,6 +12,7 @@ import {
 import type { Part } from '../../reports/text/part.ts';
 import { clausesOf, clauseText, meaningOf } from '../clause-text.ts';
 import { EXIT, type ExitCode, exitCode, notWritten } from '../exit-code.ts';
+import { notice } from '../notices.ts';
 import { pageAssets } from '../page-assets.ts';
 import { OpenRun, type RunPlace } from '../store/open-run.ts';
 import { written } from '../store/results.ts';
@@ -90,7 +91,7 @@ export function finish<R extends Finished>(
   };
 }
 
-/** A shard exits with 1 if something is violated already, else with 0: the verdict needs all shards. */
+/** A shard exits as a whole run does, except that it is never inconclusive: what it has not judged may be in another shard. */
 export function finishPart<R extends Finished>(
   run: OpenRun,
   report: R,
@@ -99,9 +100,12 @@ export function finishPart<R extends Finished>(
 ): Outcome<R['result']> {
   const { shard } = run.header;
   if (shard === null) throw new Error('the whole is no part');
-  const isViolated = checksOf(report).some(({ required, verdict }) => required && verdict === 'violated');
-  const code = report.interrupted === true ? EXIT.interrupted : isViolated ? EXIT.violated : EXIT.held;
-  const violated = report.interrupted === true ? [] : run.endPart(report, code);
+  const codeOfWhole = exitCode(report);
+  const code = codeOfWhole === EXIT.inconclusive ? EXIT.held : codeOfWhole;
+  const failed = report.interrupted === true ? [] : run.endPart(report, code);
+  const violated = failed.filter(({ verdict }) => verdict === 'violated');
+  const error = failed.find(({ errorOf }) => errorOf !== undefined);
+  if (error !== undefined) notice(oneLine(`${error.name}: ${error.why}`));
   const part = { shard, did, violated, path: run.path };
   const text = partText(part, options.paint ?? PLAIN);
   return { ...summary(report, run.isKept ? code : notWritten(code)), text, record: null, part };

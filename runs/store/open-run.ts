@@ -186,7 +186,9 @@ export class OpenRun implements Journal {
   endPart(report: Report, exitCode: number): readonly Check[] {
     const units = [...this.units].map(([key, value]) => ({ key, value }));
     const record = recordOf({ ...this.header, build: this.buildNow() }, report, exitCode);
-    const checks = record.checks.filter(({ required, verdict }) => required && verdict === 'violated');
+    const checks = record.checks.filter(
+      ({ required, verdict, errorOf }) => required && (verdict === 'violated' || errorOf !== undefined),
+    );
     this.write({ ...record, units, checks, end: { conclusion: 'part', exitCode } });
     return checks;
   }

@@ -242,6 +242,17 @@ it('does not go on with a killed run that was edited, and does with one that was
   expect(resumed(killed.replace('"verdict":"failed"', '"verdict":"passed"')).code).toBe(65);
 });
 
+fullTest('lets a shard whose target could not run exit with 3, as its merge does', () => {
+  const shard = ['test', 'sink', 'stdio:false', '--case', 'cas-lost-to-abort', '--shard', '1/1'];
+  const ways: Record<string, string>[] = [
+    {},
+    { FINALITY_GATE_POLICY: join(cwd, 'policy.json') },
+    { FINALITY_GATED: 'true', FINALITY_JOB: cwd, TMPDIR: cwd },
+  ];
+  for (const env of ways) expect(finality([...shard, '--events', 'part.ndjson'], env).code).toBe(3);
+  expect(finality(['runs', 'merge', 'part.ndjson']).code).toBe(3);
+});
+
 it('leaves a verdict to the gate under FINALITY_GATED, and nothing else', () => {
   const gated = { FINALITY_GATED: 'true', GITHUB_WORKSPACE: cwd };
   expect(finality(TEST, { ...gated, DB: 'mysql' }).code).toBe(0);
