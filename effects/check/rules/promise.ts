@@ -26,6 +26,7 @@ import { hasProviderDeclined, isLeftToCustomer } from '../declines.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 
 const NOT_LOGGED_IN = 401;
+const CONFLICT = 409;
 
 /** A successful prepare, and the commit that the client has sent after it. */
 interface Reservation {
@@ -77,7 +78,7 @@ function violationOf(reservation: Reservation, spec: Spec, history: History): Ru
     (each) => timeOf(each) >= timeOf(prepareRequest) && timeOf(each) <= endOf(refusal),
   );
   const isExcused =
-    mayHaveBeenTakenAway(reservation, refusal, spec, history) ||
+    mayHaveBeenTakenAway(reservation, endOf(refusal), spec, history) ||
     hasProviderDeclined(order.name, spec, history) ||
     isLeftToCustomer(order.name, history) ||
     prepare.hasLateWebhooks === true ||
@@ -98,31 +99,57 @@ function violationOf(reservation: Reservation, spec: Spec, history: History): Ru
   return { name: effect, text: `${effect} was reserved, and its commit is refused`, order, operation: commit, seen };
 }
 
-/**
- * The request by which the program has turned the commit down. A 409 or a 500 leaves the outcome open, and counts only if no fault
- * explains it and the program's own records have lost the reservation.
- */
-function refusalOf({ effect, order, commit }: Reservation, spec: Spec, history: History): CallEvent | undefined {
+/** The request by which the program has turned the commit down. A 409 or a 500 leaves the outcome open, and needs more evidence. */
+function refusalOf(reservation: Reservation, spec: Spec, history: History): CallEvent | undefined {
+  const { commit } = reservation;
   const answered = requestsOf(commit, history).filter(({ status }) => status !== undefined && status !== NOT_LOGGED_IN);
   if (wasRefused(commit)) return answered.findLast(({ outcome }) => outcome === 'refused');
-  if (hasSucceeded(commit) || commit.isPending === true || callsIn(history.events).some(isFault)) return undefined;
-  const book = spec.books.find(({ name }) => name === effect);
-  const showsHolds = book === undefined || routeOf(book, 'list')?.held !== undefined;
-  const record = recordIn(snapshotAt('end', history), effect, order);
-  const isLost = showsHolds && record !== undefined && stateOf(record.changes) === 'gone';
-  /** A single error may come from a broken connection, and the reservation may have expired only in the horizon. */
-  return isLost && answered.length > 1 && history.events.some(isDelay) ? answered.at(-1) : undefined;
+  /** A single error may come from a broken connection. */
+  if (hasSucceeded(commit) || commit.isPending === true || answered.length < 2) return undefined;
+  const isFinal = isLost(reservation, spec, history) || isUnexplainedConflict(reservation, answered, history);
+  return isFinal ? answered.at(-1) : undefined;
 }
 
-/** Whether another request, sent before the refusal, may have ended the reservation or have taken something else that the commit needs. */
+/** Whether the program's own records have lost the reservation, so that no later retry of the commit can succeed. */
+function isLost(reservation: Reservation, spec: Spec, history: History): boolean {
+  const { effect, order } = reservation;
+  const record = recordIn(snapshotAt('end', history), effect, order);
+  const listed = [...spec.books, ...spec.effects].find(({ name }) => name === effect);
+  const showsHolds = listed !== undefined && routeOf(listed, 'list')?.held !== undefined;
+  if (!showsHolds || record === undefined || stateOf(record.changes) !== 'gone') return false;
+  /** The records are read at the end, so a request after the last try of the commit may have changed them too. */
+  if (mayHaveBeenTakenAway(reservation, Infinity, spec, history)) return false;
+  /** If a fault explains the errors, the commit may be half done, or the reservation may have expired rightly in the horizon. */
+  if (callsIn(history.events).some(isFault))
+    return record.revertedItems !== undefined && reservationLifetimeOf(spec) === Infinity;
+  return history.events.some((event) => isDelay(event) || isCrash(event));
+}
+
+/** Every try got a 409, although the client has only waited between its two requests, so that no other work can be in progress. */
+function isUnexplainedConflict(
+  { effect, order, prepare }: Reservation,
+  tries: readonly CallEvent[],
+  history: History,
+): boolean {
+  const isBetweenRequests = (delay: Event): boolean =>
+    requestsOf(prepare, history).every((request) => endOf(request) <= timeOf(delay)) &&
+    tries.every((request) => timeOf(delay) <= timeOf(request));
+  const delays = history.events.filter(isDelay);
+  const hasOnlyWaited = delays.length > 0 && delays.every(isBetweenRequests) && !history.events.some(isFault);
+  const record = recordIn(snapshotAt('end', history), effect, order);
+  const isCommitted = record !== undefined && stateOf(record.changes) === 'stands';
+  return hasOnlyWaited && !isCommitted && tries.every(({ status }) => status === CONFLICT);
+}
+
+/** Whether another request, sent before the time `until`, may have ended the reservation or have taken something else that the commit needs. */
 function mayHaveBeenTakenAway(
   { effect, prepare, commit }: Reservation,
-  refusal: CallEvent,
+  until: number,
   spec: Spec,
   history: History,
 ): boolean {
   const action = actionOf(commit, spec);
-  const wasSentInTime = (other: Operation) => requestsOf(other, history).some((each) => sentAt(each) < endOf(refusal));
+  const wasSentInTime = (other: Operation) => requestsOf(other, history).some((each) => sentAt(each) < until);
   function mayInterfere(other: Operation): boolean {
     if (action === undefined) return other.order === commit.order;
     const needsMoreThanItsHolds = action.atMost === 1 || action.claims.size > effectsCommittedBy(action, spec).length;

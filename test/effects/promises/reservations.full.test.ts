@@ -30,6 +30,7 @@ describe.each([
 ])('as %s', (_, fileOf) => {
   test.each([
     ['a timer whose refusal is a 409', { TIMER_MINUTES: '5', REFUSAL: '409' }, undefined],
+    ['a 409 for an old reservation that stays open', { STALE_MINUTES: '1', REFUSAL: '409' }, undefined],
     ['a timer that is shorter than expires.hold', { TIMER_MINUTES: '10' }, '15m'],
     ['a release by the next order', { SWEEP_MINUTES: '1' }, undefined],
   ])('%s fails', async (_, env, hold) => {
@@ -42,8 +43,8 @@ describe.each([
     expect(exitCode, text).toBe(0);
   });
 
-  test('a reservation that a restart forgets fails', async () => {
-    const { result, text } = await tested(fileOf({ IN_MEMORY: '1' }), { only: 'restart', jobs: 1 });
+  test.each(['422', '409'])('a reservation that a restart forgets fails, with a %s', async (REFUSAL) => {
+    const { result, text } = await tested(fileOf({ IN_MEMORY: '1', REFUSAL }), { only: 'restart', jobs: 1 });
     expect(reasonIn(result, RULE), text).toBe('promise/forgotten');
   });
 });
@@ -58,12 +59,12 @@ test.each([
   expect([asHooks.exitCode, asEffects.exitCode], `${asHooks.text}\n${asEffects.text}`).toEqual([exitCode, exitCode]);
 });
 
-test('a commit may be refused if the provider declines, but not for an error of the provider', async () => {
+test.each(['422', '409'])('a commit may get a %s if the provider declines, but not for its error', async (REFUSAL) => {
   function withBank(env: object) {
-    const file = asResource(env);
+    const file = asResource({ ...env, REFUSAL });
     const services = { ...file.services, bank: { env: 'BANK_URL', key: 'header:Idempotency-Key' } };
     const effects = { ...file.effects, charge: { at: 'bank', do: 'POST /charges' } };
-    return tested({ ...file, services, effects }, { only: 'refused,error-before', jobs: 1 });
+    return tested({ ...file, services, effects }, { only: 'refused,error-before,down', jobs: 1 });
   }
   const [wrong, right] = [await withBank({ GIVES_UP: '1' }), await withBank({})];
   expect(reasonIn(wrong.result, RULE), wrong.text).toBe('promise/refused');
