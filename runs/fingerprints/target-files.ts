@@ -1,7 +1,8 @@
 /** The files that a target names. What they import or start is not looked for, since a record also has the state of the repository. */
 import { existsSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { readBytes } from '../files.ts';
+import { isTracked } from './repository.ts';
 
 export interface TargetFiles {
   readonly files: readonly string[];
@@ -91,7 +92,11 @@ function wordsWithPaths(command: string, here: string, start: string, assigned: 
 }
 
 /** A named file must not change during the run. So a variable or `sh -c` is how a command mentions a file that the program writes. */
-const withoutState = ({ word, paths }: Word): Word => ({ word, paths: paths.filter((path) => !STATE.test(path)) });
+const withoutState = ({ word, paths }: Word): Word => ({ word, paths: paths.filter((path) => !mayBeState(path)) });
+
+/** The name of a data file does not tell settings from state, but git tracks only the settings. */
+const mayBeState = (path: string): boolean =>
+  STATE.test(path) || (DATA.test(path) && isFile(path) && !isTracked(dirname(path), basename(path)));
 
 export function wordsOf(command: string): readonly string[] {
   return (command.match(WORD) ?? []).map((word) =>
