@@ -88,7 +88,10 @@ test('a hook that waits for a fake timer is told so when its time is over', asyn
   vi.useFakeTimers();
   const waiting = cards(() => ({ reserve: () => new Promise((resolve) => setTimeout(resolve, 1)) }));
   const { failed } = await shown(waiting, { cases: ['hooks-plain'], timeout: 1 });
-  expect(failed).toEqual([expect.stringMatching(/`timeout` were over.*Fake timers are on/s)]);
+  expect(failed).toEqual([
+    expect.stringMatching(/`timeout` were over.*Fake timers are on/s),
+    'nothing was judged: see the test hooks-plain',
+  ]);
 });
 
 test('a suite leaves one record, which counts only if it is whole and its sources are unchanged', async () => {
