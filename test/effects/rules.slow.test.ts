@@ -8,6 +8,7 @@ import type { FaultName } from '../../harness/search/faults.ts';
 import type { EffectsFile } from '../../runs/roles.ts';
 import { byLevel, IS_FULL, sample } from '../level.ts';
 import { sizeOf } from '../search.ts';
+import { HERE, reported } from './promises/files.ts';
 import { failedIn, fileOf, only, reasonIn, tester } from './tested.ts';
 
 const { tested } = tester();
@@ -20,6 +21,13 @@ const FILES: Readonly<Record<string, EffectsFile>> = {
   payments: fileOf('payments'),
   notes: fileOf('notes'),
   tickets: { ...fileOf('tickets'), limits: { settleMs: 0 } },
+  warehouse: {
+    ...reported('tcc'),
+    cwd: HERE,
+    services: {
+      warehouse: { run: 'TIMER_MINUTES=$MUTANT node participant.mjs', port: 'env:PORT', env: { DATA: '{dir}' } },
+    },
+  },
 };
 
 const MUTANTS: readonly (readonly [file: string, mutant: string, fault: FaultName, fails: string[], cause: RegExp])[] =
@@ -61,6 +69,7 @@ const MUTANTS: readonly (readonly [file: string, mutant: string, fault: FaultNam
     ['tickets', 'booksEuros', 'followed', ['EFFECT-BOOKS.charge'], /another amount/],
     ['notes', 'falseHint', 'repeat', ['EFFECT-HINT.note'], /carried out anew/],
     ['notes', 'lostUpdate', 'overlap-other', ['EFFECT-ACK.note'], /for another order\) were at work at the same time/],
+    ['warehouse', '5', 'time-passes', ['EFFECT-PROMISE.stock'], /although no abort was sent/],
   ];
 
 /** The reasons whose fixes only these twins show. */
@@ -110,7 +119,7 @@ describe('the right twin', () => {
         { depth: sizeOf({ sample: 1, whole: ['batch', 'counted', 'tickets'].includes(name) ? 1 : 2 }) },
       );
       expect(exitCode, text).toBe(0);
-      expect(result.profile).toBe({ payments: 'strict', notes: 'mitigation' }[name] ?? null);
+      expect(result.profile).toBe({ payments: 'strict', warehouse: 'strict', notes: 'mitigation' }[name] ?? null);
     },
   );
 
