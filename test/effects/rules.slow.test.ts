@@ -5,7 +5,6 @@
 import { describe, expect, it } from 'vitest';
 import { RULES } from '../../effects/check/rules/index.ts';
 import type { FaultName } from '../../harness/search/faults.ts';
-import type { EffectsFile } from '../../runs/roles.ts';
 import { byLevel, IS_FULL, sample } from '../level.ts';
 import { sizeOf } from '../search.ts';
 import { HERE, reported } from './promises/files.ts';
@@ -14,7 +13,7 @@ import { failedIn, fileOf, only, reasonIn, tester } from './tested.ts';
 const { tested } = tester();
 
 const checkout = fileOf('checkout');
-const FILES: Readonly<Record<string, EffectsFile>> = {
+const FILES: Readonly<Record<string, object>> = {
   checkout,
   batch: { ...checkout, outcome: { ended: [0, 1] } },
   counted: { ...checkout, effects: { ...checkout.effects, seat: { ...checkout.effects.seat, amount: 'seats' } } },
