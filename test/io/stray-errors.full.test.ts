@@ -19,7 +19,13 @@ const SET_UP = `
 
 function run(program: string): { readonly status: number | null; readonly lines: readonly string[] } {
   const stdin = { contents: SET_UP + program, resolveDir: fileURLToPath(new URL('.', import.meta.url)) };
-  const [bundle] = buildSync({ stdin, bundle: true, platform: 'node', write: false }).outputFiles;
+  const [bundle] = buildSync({
+    absWorkingDir: process.cwd(),
+    stdin,
+    bundle: true,
+    platform: 'node',
+    write: false,
+  }).outputFiles;
   const { status, stdout } = spawnSync(process.execPath, { input: bundle?.text, encoding: 'utf8' });
   return { status, lines: stdout.split('\n').filter(Boolean).sort() };
 }

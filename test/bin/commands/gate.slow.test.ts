@@ -40,7 +40,14 @@ beforeAll(() => {
   cwd = good;
   const contents = `export * from './builtin.ts';`;
   const outfile = join(cwd, 'builtin.mjs');
-  buildSync({ stdin: { contents, resolveDir: BUILTIN }, bundle: true, format: 'esm', platform: 'node', outfile });
+  buildSync({
+    absWorkingDir: process.cwd(),
+    stdin: { contents, resolveDir: BUILTIN },
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    outfile,
+  });
   writeFileSync(join(cwd, 'sink.mjs'), SINK);
   expect(finality(TEST).code).toBe(0);
   expect(finality(['gate', 'latest', '--write-policy', 'policy.json']).code).toBe(0);

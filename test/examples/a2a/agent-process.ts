@@ -25,7 +25,17 @@ export function bundle(entry: string, name: string): string {
   const outfile = join(folder, `${name}.mjs`);
   const entryPoints = [join(root, entry)];
   const external = ['@a2a-js/sdk', 'canonicalize', 'express', 'jose', 'kysely', 'node-sqlite3-wasm', 'zod'];
-  buildSync({ entryPoints, outfile, external, bundle: true, format: 'esm', platform: 'node', target: 'node20' });
+  /** By default, esbuild keeps the folder in which it was first loaded, which another test may have removed. */
+  buildSync({
+    absWorkingDir: root,
+    entryPoints,
+    outfile,
+    external,
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node20',
+  });
   return outfile;
 }
 

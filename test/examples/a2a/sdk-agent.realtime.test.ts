@@ -17,6 +17,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 const folder = mkdtempSync(join(root, 'node_modules', '.sdk-agent-'));
 const program = join(folder, 'main.mjs');
 buildSync({
+  absWorkingDir: process.cwd(),
   entryPoints: [join(root, 'examples/a2a/sdk-agent/main.ts')],
   outfile: program,
   packages: 'external',
