@@ -2,8 +2,8 @@
 import type { Socket } from 'node:net';
 import { Lines } from '../lines.ts';
 
-/** Each line gets one byte in answer. Only a `Change` can be held, and `resume` then lets it go on. */
-export const ANSWER = { goOn: '\n', hold: 'h', resume: 'r' } as const;
+/** Each line gets one byte in answer. Only a `Change` can be held, and `resume` or `failChanges` then ends its wait. */
+export const ANSWER = { goOn: '\n', hold: 'h', resume: 'r', failChanges: 'f', allowChanges: 'a' } as const;
 
 /** `DEVICE:INODE`. */
 export type InodeId = string;

@@ -9,6 +9,8 @@ import { Disk } from './disk.ts';
 export interface Hold {
   readonly change: Change;
   resume(): void;
+  /** The change fails with an I/O error, and so does each further change of that program until the work has ended. */
+  fail(): void;
 }
 
 export class ChangeWatch {
@@ -54,9 +56,15 @@ export class ChangeWatch {
     const holding = new Promise<Hold>((resolve) => {
       this.letsPass = (change, socket) => {
         if (++count !== nth) return true;
+        const send = (byte: string): void => void (socket.writable && socket.write(byte));
+        const allowChanges = (): void => send(ANSWER.allowChanges);
         resolve({
           change,
-          resume: () => void (socket.writable && socket.write(ANSWER.resume)),
+          resume: () => send(ANSWER.resume),
+          fail() {
+            send(ANSWER.failChanges);
+            work.then(allowChanges, allowChanges);
+          },
         });
         return false;
       };

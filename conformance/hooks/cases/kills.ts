@@ -1,6 +1,6 @@
-/** Kills the hooks in the middle of a call, and repeats the call. */
+/** Kills the hooks in the middle of a call or after its writes have failed, and repeats the call. */
 import { Interrupter } from '../interruptions/loop.ts';
-import { KILL } from '../interruptions/table.ts';
+import { KILL, WRITE_ERROR } from '../interruptions/table.ts';
 import type { Called } from '../trial/history.ts';
 import { ended, expectReleased, held, posted } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -12,7 +12,10 @@ const MOST_KILLED_CALLS = 24;
 const RARE_WORK = 'work that a store does more rarely than once in about twenty orders, such as a rare checkpoint';
 
 /** Repeats a call that may have been killed, and takes its order to the end. */
-async function recover(trial: HooksTrial, { hook, order, outcome }: Called): Promise<void> {
+async function recover(trial: HooksTrial, { hook, order, outcome, storeFault }: Called): Promise<void> {
+  /** The kit does not repeat a release that is done. */
+  if (hook === 'release' && outcome === 'done' && storeFault !== undefined)
+    return expectReleased(trial, order, 'hooks/unclear-as-done');
   /** Of a call that had ended, the cases with restarts say more. */
   await trial.blaming(outcome === 'unknown' ? { hook, code: 'hooks/half-done' } : undefined, async () => {
     await trial.finish(hook, order);
@@ -46,8 +49,9 @@ export async function killAtWork(trial: HooksTrial): Promise<void> {
       conclude: ({ called, row }) =>
         row === undefined ? ended(trial, called.order, hook === 'post' ? hook : 'release') : recover(trial, called),
     });
-    const kills = await interrupter.tryEach([KILL], MOST_KILLED_CALLS);
-    if (hook === 'post') killedPosts = kills;
+    const errors = await interrupter.handledAs({ checks: 'all calls' }).tryEach([WRITE_ERROR], 1);
+    const kills = await interrupter.tryEach([KILL], MOST_KILLED_CALLS - errors);
+    if (hook === 'post') killedPosts = errors + kills;
   }
   /** A post that only sends requests has no store of its own. */
   if (killedPosts === 0) return;

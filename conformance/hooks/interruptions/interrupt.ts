@@ -136,6 +136,7 @@ export async function interrupt(
       driver.accounts?.suspect(hook, order);
       Object.assign(await open, { storeFault: row.fault });
     }
+    if (row.needsRestart === true) await driver.kill();
     return {};
   }
 

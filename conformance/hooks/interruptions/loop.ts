@@ -54,6 +54,13 @@ export class Interrupter {
     return interrupter;
   }
 
+  /** The same pause points, for rows whose calls are handled in another way. */
+  handledAs(handling: Handling): Interrupter {
+    const interrupter = new Interrupter(this.trial, { ...this.situation, ...handling });
+    interrupter.found = this.found;
+    return interrupter;
+  }
+
   /** Each row is tried at no more than `most` points, since each attempt uses up an order. Returns the number of attempts. */
   async tryEach(
     rows: readonly Interruption[],

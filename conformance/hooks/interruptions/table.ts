@@ -35,6 +35,8 @@ export interface Interruption extends Fate {
   readonly before?: 'each write' | 'the first write';
   /** The row is tried only at the points where the hooks have retried by themselves after this earlier row. */
   readonly afterRetryOf?: Interruption;
+  /** The hooks are started anew after their response, since a program may stop working after this fault. */
+  readonly needsRestart?: boolean;
   /** Prepares the concurrent calls, which are the *rivals* of the paused call. */
   rivals?(paused: PausedCall): Promise<readonly Call[]>;
   applies?(trial: HooksTrial, paused: keyof Hooks): boolean;
@@ -212,6 +214,18 @@ export const STORE_FAULTS: readonly Interruption[] = [
   CONNECTIONS_CUT,
   { ...alsoAtRetries(STORE_REPLY_LOST), name: 'replies-lost', at: ['store write'] },
 ];
+
+/** No write of the call succeeds, so the call leaves the same files as a kill before its first write. */
+export const WRITE_ERROR: Interruption = {
+  ...faultRow('write-error', ['file write'], {
+    effect: 'never',
+    reply: 'I/O error',
+    text: 'its writes fail with an I/O error',
+  }),
+  hooks: WRITES,
+  before: 'the first write',
+  needsRestart: true,
+};
 
 // Lost requests, lost replies, errors and kills at a request to the provider
 

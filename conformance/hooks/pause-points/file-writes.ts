@@ -7,20 +7,28 @@ import type { PausePoints } from './pause-points.ts';
 /** A second call counts as blocked once all threads were found asleep so often. That outlasts a short pause in its work. */
 const BLOCKED_LOOKS = 10;
 
-export const fileWrites = (files: ChangeWatch): PausePoints => ({
-  kind: 'file write',
-  async stepsOf(call) {
-    const changes = await files.during(() => call);
-    return changes.map(({ continuesWrite }) => ({ isWrite: true, continuesWrite }));
-  },
-  async pause({ nth }, call) {
-    const hold = await files.holdBefore(nth, call);
-    if (hold === undefined) return undefined;
-    const { path, supervisor } = hold.change;
-    return {
-      text: `is stopped before its change ${nth}, of ${path}`,
-      untilOthersWait: (haveEnded) => untilIdle(BLOCKED_LOOKS, () => isBusy(supervisor), haveEnded),
-      resume: hold.resume,
-    };
-  },
-});
+const JOURNAL_OF_SQLITE = /-(wal|journal)$/;
+
+export function fileWrites(files: ChangeWatch): PausePoints {
+  let usesSqlite = false;
+  return {
+    kind: 'file write',
+    async stepsOf(call) {
+      const changes = await files.during(() => call);
+      usesSqlite ||= changes.some(({ path }) => JOURNAL_OF_SQLITE.test(path));
+      return changes.map(({ continuesWrite }) => ({ isWrite: true, continuesWrite }));
+    },
+    async pause({ nth }, call) {
+      const hold = await files.holdBefore(nth, call);
+      if (hold === undefined) return undefined;
+      const { path, supervisor } = hold.change;
+      return {
+        text: `is stopped before its change ${nth}, of ${path}`,
+        untilOthersWait: (haveEnded) => untilIdle(BLOCKED_LOOKS, () => isBusy(supervisor), haveEnded),
+        resume: (fate) => (fate?.fault?.reply === 'I/O error' ? hold.fail() : hold.resume()),
+      };
+    },
+    /** A statement fails in everyday use, as when the database is busy. A plain file fails only with its disk, which the suite takes for sound. */
+    canHave: () => usesSqlite,
+  };
+}

@@ -85,6 +85,11 @@ static bool is_other_watched_change(const Call *call, Path *real) {
   }
 }
 
+bool is_watched_change(const Call *call) {
+  Path path;
+  return !is_foreign(call) && (is_watched_write(call, &path) || is_other_watched_change(call, &path));
+}
+
 bool hold_if_asked(const Call *call) {
   if (!watched_folder || is_foreign(call)) return false;
   if (is_sync(call)) last_written.text[0] = 0;

@@ -28,6 +28,7 @@ static const char *boot_id_file;
 static bool follows_syncs = true;
 static bool is_for_sqlite;
 static bool is_resume_due;
+static bool fails_changes;
 
 static int must(int result, const char *what) {
   if (result >= 0) return result;
@@ -61,7 +62,8 @@ static void kill_all(void) {
 static char read_from_harness(void) {
   char byte;
   if (read(HARNESS, &byte, 1) != 1) kill_all();
-  is_resume_due |= byte == RESUME;
+  is_resume_due |= byte == RESUME || byte == FAIL_CHANGES;
+  if (byte == FAIL_CHANGES || byte == ALLOW_CHANGES) fails_changes = byte == FAIL_CHANGES;
   return byte;
 }
 
@@ -74,12 +76,17 @@ char report(const char *format, ...) {
   line[length++] = '\n';
   if (write(HARNESS, line, length) != length) kill_all();
   do answer = read_from_harness();
-  while (answer == RESUME);
+  while (answer == RESUME || answer == FAIL_CHANGES || answer == ALLOW_CHANGES);
   return answer;
 }
 
+static int error_of(const Call *call) {
+  if (fails_changes && is_watched_change(call)) return EIO;
+  return follows_syncs || sets_up_queue(call) ? examine(call) : 0;
+}
+
 static void answer_call(const Call *call) {
-  int error = follows_syncs || sets_up_queue(call) ? examine(call) : 0;
+  int error = error_of(call);
   struct seccomp_notif_resp response = {.id = call->id, .error = -error, .flags = error ? 0 : SECCOMP_USER_NOTIF_FLAG_CONTINUE};
   ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_SEND, &response);
 }

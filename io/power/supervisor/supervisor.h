@@ -44,8 +44,9 @@ enum { HARNESS = 3, LISTENER = 4 };
 /* A system call whose thread waits. */
 typedef struct seccomp_notif Call;
 
-/* The harness answers each line with one byte, which is HOLD if a change is to wait. It may send RESUME at any later moment. */
-enum { HOLD = 'h', RESUME = 'r' };
+/* The harness answers each line with one byte, which is HOLD if a change is to wait. The other bytes may come at any later moment.
+ * FAIL_CHANGES makes the held change fail with EIO, and every further change until ALLOW_CHANGES. */
+enum { HOLD = 'h', RESUME = 'r', FAIL_CHANGES = 'f', ALLOW_CHANGES = 'a' };
 
 /* main.c: sends one line, and returns the answer of the harness. It does not return if the power is cut. */
 char report(const char *format, ...) __attribute__((format(printf, 1, 2)));
@@ -75,6 +76,7 @@ extern const char *watched_folder;
 /* changes.c: reports a call that changes the folder, and keeps it waiting if the harness says so. The harness holds one at a time. */
 bool hold_if_asked(const Call *call);
 bool take_held_call(Call *call);
+bool is_watched_change(const Call *call);
 
 /* sqlite.c: answers or reports a call, and lets the call go on that the harness names next. Both return false if the harness is gone. */
 bool serve_sqlite_call(const Call *call);

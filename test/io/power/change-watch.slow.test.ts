@@ -41,6 +41,22 @@ os.mkdir("d"); os.rename("a", "d/b"); open("d/b", "w").close(); os.remove("d/b")
     expect(filesIn(folder)).toEqual({ a: '1' });
   });
 
+  test('fails the held change and all later changes in the folder, until the work has ended', async () => {
+    const { folder, watch } = watched();
+    const lines = `errors = []
+for name in ["a", "b", "../outside"]:
+    try: write(name, "1")
+    except OSError as error: errors.append(f"{name} {error.errno}")
+print(flush=True); input(); write("errors", ", ".join(errors))`;
+    const program = startPython({ folder }, lines);
+    const work = new Promise((resolve) => program.child.stdout?.once('data', resolve));
+    (await watch.holdBefore(2, work))?.fail();
+    await work;
+    program.child.stdin?.write('\n');
+    await program.exited;
+    expect(filesIn(folder)).toEqual({ a: '', errors: 'a 5, b 5' });
+  });
+
   test('lets other threads go on until the held one is resumed', async () => {
     const { folder, watch } = watched();
     const lines = `import threading
