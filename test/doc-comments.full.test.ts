@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const home = mkdtempSync(join(tmpdir(), 'finality-examples-'));
 
 const OF_INDEX =
-  `check checkPartyLog defineDraft defineSystem describeConformance doctor failureMessage prove replay runConformance
+  `check checkPartyLog defineDraft defineProtocol defineSystem describeConformance doctor failureMessage prove replay runConformance
   simulate testEffects testParty traceOfRun verify`.split(/\s+/);
 const OF_FAST_CHECK =
   `compositeModel compositeSchedules hooksSchedules runSchedule sagaSchedules sinkSchedules systemSchedules
@@ -18,7 +18,7 @@ const OF_FAST_CHECK =
 
 /** What an example may use without declaring it. */
 const PRELUDE = `
-import { ${OF_INDEX}, type CreateHooks, eventually, type Ledger, outputs } from 'composite-finality';
+import { ${OF_INDEX}, type CreateHooks, eventually, every, type Ledger, outputs, send, tell } from 'composite-finality';
 import { ${OF_FAST_CHECK} } from 'composite-finality/fast-check';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

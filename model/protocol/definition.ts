@@ -100,7 +100,18 @@ export interface ProtocolDefinition {
 
 /**
  * Defines a protocol of one coordinator and any number of equal participants, which `finality prove` can prove for every number.
- * `examples/protocols/two-phase-commit.ts` is a whole example.
+ * `memory` is what the coordinator remembers of one participant. `examples/protocols/two-phase-commit.ts` is a larger example.
+ *
+ * @example
+ * export default defineProtocol({
+ *   name: 'announcement',
+ *   participants: 2,
+ *   coordinator: { initial: 'open', states: { open: { on: { COMMIT: { target: 'decided', actions: tell('COMMIT') } } }, decided: {} } },
+ *   memory: { initial: 'known', states: { known: { on: { COMMIT: { actions: send('commit') } } } } },
+ *   participant: { initial: 'waiting', states: { waiting: { on: { commit: 'committed' } }, committed: { tags: 'done' } } },
+ *   events: [{ name: 'the coordinator commits', to: 'coordinator', event: 'COMMIT' }],
+ *   properties: [{ id: 'END', rule: 'in the end every participant has committed', finally: [every('done')] }],
+ * });
  */
 export const defineProtocol = withoutSurplus(
   'defineProtocol',
