@@ -4,15 +4,15 @@ import { fairnessOf } from '../systems/composite/fairness.ts';
 import { CALM } from '../systems/composite/model-checked/bounds.ts';
 import { boundsOfSetting, plainAct } from '../systems/composite/model-checked/scene.ts';
 import { settingsFor } from '../systems/composite/model-checked/settings.ts';
-import { CUT_OFF } from '../systems/composite/model-checked/small-closure.ts';
+import { CUT_OFF, countKindsOfChildren } from '../systems/composite/model-checked/small-closure.ts';
 import type { ComparisonOptions, NamedSetting, Pair } from './compared-scenes.ts';
 
-const WITHOUT_ANSWERS: NamedSetting = {
+const withoutAnswers = (drafts: Pair<Draft>): NamedSetting => ({
   name: 'Theorem 2, with a child that cannot reach the log',
   judgedBy: 'closure',
-  act: plainAct(CUT_OFF.children),
+  act: plainAct(countKindsOfChildren(drafts)),
   bounds: { ...CALM, ...CUT_OFF.bounds },
-};
+});
 
 /** Beside a draft that needs it, the other one runs there too. */
 export const needsGenericEngine = (drafts: Pair<Draft>): boolean =>
@@ -36,6 +36,8 @@ export function compositeSettings(
       /** A stop breaks assumption A4. */
       bounds: allowed === undefined ? { ...CALM, coordinatorCrashes: 1 } : { ...allowed, stops: 0 },
     },
-    ...(allowed === undefined && drafts.some((draft) => fairnessOf(draft).owesNoAnswer) ? [WITHOUT_ANSWERS] : []),
+    ...(allowed === undefined && drafts.some((draft) => fairnessOf(draft).owesNoAnswer)
+      ? [withoutAnswers(drafts)]
+      : []),
   ];
 }

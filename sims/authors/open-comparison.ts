@@ -39,7 +39,7 @@ export function setupsOf(
   const ownFaults = drafts.some(hasOwnFaults);
   const ends =
     allowed === undefined
-      ? endScenes(plainAct(2), ownFaults)
+      ? endScenes(plainAct(Math.max(2, children)), drafts)
       : [{ name: 'with the allowed faults', act: plainAct(2), bounds: allowed, ownFaults }];
   return [
     ...settings.map((setting) => ({ name: setting.name, search: { ...about, bounds: boundsOfSetting(setting) } })),

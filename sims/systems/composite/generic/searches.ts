@@ -15,7 +15,7 @@ import { allowedText } from '../model-checked/allowances.ts';
 import { CALM, type CompositeBounds } from '../model-checked/bounds.ts';
 import { compositeBounds, compositeSettingSchema } from '../model-checked/explorable.ts';
 import { isJudgedByStep } from '../model-checked/observer.ts';
-import { smaller } from '../model-checked/small-closure.ts';
+import { countKindsOfChildren, smaller } from '../model-checked/small-closure.ts';
 import { isLeftOut } from '../required.ts';
 import type { Setting } from './model.ts';
 import { openComposite } from './system.ts';
@@ -32,7 +32,7 @@ export const hasOwnFaults = ({ open }: Draft): boolean =>
 /** Small composites in which what must end is judged, each with one kind of fault, since its graph keeps every step. */
 export function endScenes(
   act: Act,
-  ownFaults: boolean,
+  drafts: readonly Draft[],
 ): readonly (Omit<Setting, 'mode'> & { readonly name: string })[] {
   const scene = (name: string, children: number, bounds: Partial<CompositeBounds>, isOwn = false) => ({
     name,
@@ -40,12 +40,24 @@ export function endScenes(
     bounds: { ...CALM, ...bounds },
     ownFaults: isOwn,
   });
+  const kinds = countKindsOfChildren(drafts);
+  const ofLoneChild = scene('of one child, with an outage and losses', 1, {
+    logOutages: 1,
+    lostReplies: 'of writes',
+    losses: 1,
+  });
+  /** A lone child runs only one of several machines, and cannot be both a `firstChild` and a `lastChild`. */
+  const ofEachKind = [
+    scene('with an outage', kinds, { logOutages: 1 }),
+    scene('with a lost message', kinds, { losses: 1 }),
+  ];
   return [
     scene('with refusals', 2, { refusals: true }),
     scene('with a crash of the coordinator', 2, { coordinatorCrashes: 1 }),
     scene('with a crash of a child', 2, { childCrashes: 1 }),
-    scene('of one child, with an outage and losses', 1, { logOutages: 1, lostReplies: 'of writes', losses: 1 }),
-    ...(ownFaults ? [scene("with the faults of the draft's roles", 2, {}, true)] : []),
+    ...(kinds <= 2 ? [ofLoneChild] : []),
+    ...(kinds > 1 ? ofEachKind : []),
+    ...(drafts.some(hasOwnFaults) ? [scene("with the faults of the draft's roles", 2, {}, true)] : []),
   ];
 }
 

@@ -79,11 +79,7 @@ export function* verifyingOpenDraft(
   const judged = system.properties.slice(onlyOwn ? PROPERTIES.length : 0);
   const { closure } = options;
   const scenes =
-    closure.kind === 'small'
-      ? endScenes(act, hasOwnFaults(draft))
-      : closure.kind === 'left out'
-        ? []
-        : [{ act, bounds }];
+    closure.kind === 'small' ? endScenes(act, [draft]) : closure.kind === 'left out' ? [] : [{ act, bounds }];
   const asks = (kind: Property['kind']) => judged.some((each) => each.kind === kind && system.isRequired(each));
   const searches: readonly OpenSearch[] = [
     ...(options.oneKindAtATime ? kindsOfFault(draft, bounds) : [{ bounds }]).map(

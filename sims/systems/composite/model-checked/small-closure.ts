@@ -43,7 +43,14 @@ export function smaller(act: Act, preparing: number): Act {
 }
 
 /** How many of the first and the last child have a machine of their own. */
-export const countSpecialChildren = ({ written }: Draft): number => Object.keys(written?.starts ?? {}).length;
+export function countSpecialChildren({ written, open }: Draft): number {
+  const ownMachines = { ...open?.charts, ...written?.starts };
+  return [ownMachines.firstChild, ownMachines.lastChild].filter((machine) => machine !== undefined).length;
+}
+
+/** The fewest children among which each machine of a child runs. */
+export const countKindsOfChildren = (drafts: readonly Draft[]): number =>
+  Math.max(...drafts.map(countSpecialChildren)) + 1;
 
 /** A lone child runs only one of several machines, so one child of each machine also meets the faults that are otherwise left to a lone child. */
 function scenesOf(draft: Draft): typeof SCENES {

@@ -1,5 +1,6 @@
 /** Closure in `verify`, if the first or the last child has a machine of its own. */
 import { expect, test } from 'vitest';
+import { createMachine } from 'xstate';
 import type { DraftDefinition } from '../../../../../model/composite/draft-definition.ts';
 import { STRICT_EXAMPLE } from '../../../../../runs/inputs/examples.ts';
 import { verify } from '../../../../../runs/library/verify.ts';
@@ -18,8 +19,8 @@ const stuckInHold: Edit = ({ redraw }) =>
     delete PREPARED.states.HOLD.states.casing.on['CAS.won'];
   });
 
-async function closureOf(machines: Machines, children: number) {
-  const draft: DraftDefinition = { extends: 'reference', machines };
+async function closureOf(machines: Machines, children: number, further: Partial<DraftDefinition> = {}) {
+  const draft: DraftDefinition = { extends: 'reference', machines, ...further };
   const { result } = await verify(STRICT_EXAMPLE, { draft, children, allow: 'none', runs: 0 });
   if (result.proved?.includes('T2') === true) return 'proved';
   return result.properties.find(({ property }) => property === 'T2')?.verdict;
@@ -37,4 +38,12 @@ test.each<[string, Machines, number, string]>([
 test('a stuck child between the first and the last does not pass, even if its search is too large', async () => {
   const closure = await closureOf({ child: stuckInHold, firstChild: correct, lastChild: correct }, 3);
   expect(['violated', 'not judged']).toContain(closure);
+});
+
+test.each<[string, Machines, string]>([
+  ['a stuck child beside a last child is found', { child: stuckInHold, lastChild: correct }, 'violated'],
+  ['a first and a last child are searched together', { firstChild: correct, lastChild: correct }, 'held'],
+])('on the generic engine, %s', async (_, machines, expected) => {
+  const roles = { auditor: { machine: createMachine({ initial: 'idle', states: { idle: {} } }) } };
+  expect(await closureOf(machines, 2, { roles })).toBe(expected);
 });
