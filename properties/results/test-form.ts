@@ -9,6 +9,9 @@ export type TestForm = z.infer<typeof testFormSchema>;
 export const IN_DEPTH = ' in depth';
 export const OR_ITS_SOURCE = ' or its source';
 
+/** This follows the path of a command, in the name of the digest of the scripts that the command names. */
+export const ITS_SCRIPT = "'s script";
+
 /** For paths with dots, in which `*` is any one name and `(a|b)` either. It also matches all below them. */
 export const pathsLike = (...paths: readonly string[]): RegExp =>
   new RegExp(`^(?:${paths.join('|').replaceAll('.', '\\.').replaceAll('*', '[^.]+')})(?=\\.|$)`);

@@ -1,6 +1,7 @@
 /** How hard a run has tried, and in what that falls short of a policy. `plan-members.ts` classifies the options. */
 
 import { type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
+import { ITS_SCRIPT } from '../../properties/results/test-form.ts';
 import { misspeltName } from '../../properties/results/unknown-name.ts';
 import type { RunRecord } from '../run/index.ts';
 import { SHARE } from './member-efforts.ts';
@@ -97,6 +98,16 @@ export function leftOpen(asked: Effort, done: Effort): readonly string[] {
   });
   const faults = done.without !== undefined && asked.without === undefined ? ['the faults left out'] : [];
   const means = (done.with ?? []).filter((name) => asked.with?.includes(name) !== true);
-  const test = done.tests !== undefined && !asked.tests?.length ? ['edits of the test itself'] : [];
+  const test =
+    done.tests !== undefined && !asked.tests?.length ? ['edits of the test itself'] : scriptsLeftOpen(asked, done);
   return [...new Set([...summed, ...faults, ...means, ...test])];
+}
+
+function scriptsLeftOpen(asked: Effort, done: Effort): readonly string[] {
+  const scriptsOf = ({ tests = [] }: Effort): readonly string[] =>
+    tests.flatMap(Object.keys).filter((path) => path.endsWith(ITS_SCRIPT));
+  const held = scriptsOf(asked);
+  return scriptsOf(done)
+    .filter((script) => !held.includes(script))
+    .map((script) => `edits of ${script}`);
 }

@@ -3,7 +3,7 @@
  * cannot be told from a laxer one, so both count. So does a higher count of parties, because a majority that is wrong for two may be
  * right for three.
  */
-import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
+import { IN_DEPTH, ITS_SCRIPT, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
 
 type Value = TestForm[string] | undefined;
 
@@ -19,6 +19,8 @@ const STRONGER: readonly (readonly [paths: RegExp, isStronger: (was: Value, is: 
   [pathsLike(`within(${IN_DEPTH}|${OR_ITS_SOURCE})?`), (_, is) => is === undefined],
   /** A policy of 0.4.0 has only the first digest of a condition. */
   [new RegExp(`(${IN_DEPTH}|${OR_ITS_SOURCE})(\\.|$)`), (was) => was === undefined],
+  /** A policy of 0.8.0 has no digest of a script that a ledger names. The command that names a script is compared by itself. */
+  [new RegExp(`${ITS_SCRIPT}$`), (was) => was === undefined],
 ];
 
 /** A whole new one of these only adds a check or a fault. A new action, role or party may also hide what another one does. */

@@ -1,12 +1,12 @@
 /** The scripts that drive a program or read its books are a part of the test, unless the program is started from the same file. */
 import { dirname, resolve } from 'node:path';
 import { leavesOf } from '../../io/values.ts';
-import type { TestForm } from '../../properties/results/test-form.ts';
+import { ITS_SCRIPT, type TestForm } from '../../properties/results/test-form.ts';
 import { INSTALLED, isFile, textOf, wordsOf } from './target-files.ts';
 import { shortDigest } from './test-form.ts';
 
 const COMMAND = /(^|\.)(run|client|probe|worker|setup|recover)$/;
-const OF_TEST = /^(client|(effects|given|books|always)\..+)$|probe$/;
+const OF_TEST = /^(client|(effects|given|books|always|ledger)\..+)$|probe$/;
 /** A command also names data, which a run changes. */
 const SCRIPT = /\.([cm]?[jt]s|py|rb|php|pl|(ba|z)?sh|go|java|kts?|exs|lua|sql|jq|awk|hurl|http)$/;
 
@@ -38,7 +38,7 @@ export function formOfScripts(members: object, path = '.'): TestForm {
     commands.flatMap(([name, files]) => {
       const scripts = files.filter((file) => !program.includes(file) && !INSTALLED.test(file) && isScript(file));
       const lines = scripts.map((file) => textOf(file).split(/\r?\n/));
-      return scripts.length === 0 ? [] : [[`${name}'s script`, shortDigest(lines)]];
+      return scripts.length === 0 ? [] : [[`${name}${ITS_SCRIPT}`, shortDigest(lines)]];
     }),
   );
 }
