@@ -7,7 +7,7 @@ import type { Thrown } from '../../io/thrown.ts';
 import { fieldOf, leavesOf } from '../../io/values.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import { fieldsOf, parentKeyOf } from '../sink/hook-names.ts';
-import { type HookCall, type HookName, hookFor, OUTCOMES, type Outcome } from '../sink/hooks.ts';
+import { type HookCall, type HookName, hookFor, OUTCOMES, type Outcome, refuseLongReference } from '../sink/hooks.ts';
 
 export interface Heard {
   readonly outcome: Outcome;
@@ -106,6 +106,7 @@ export async function hear(send: Transport, hook: HookName, call: HookCall, time
   const cancel = afterWaiting(timeoutMs, () => timeout.abort());
   try {
     const heard = await send(hook, call, signal);
+    refuseLongReference(heard.reference);
     if (OUTCOMES[hook].some((each) => each === heard.outcome)) return heard;
     return { outcome: 'unknown', why: `"${excerpt(String(heard.outcome))}" is no answer of ${hook.toLowerCase()}` };
   } catch (error) {

@@ -46,6 +46,13 @@ export interface HookCall<Act = AnyAct> {
 
 export type Outcome = 'done' | 'refused' | 'absent' | 'not now' | 'unknown';
 
+const LONGEST_REFERENCE = 512;
+
+export function refuseLongReference(reference: unknown): void {
+  if (String(reference).length > LONGEST_REFERENCE)
+    throw new Error(`its reference has more than ${LONGEST_REFERENCE} characters`);
+}
+
 /**
  * `reference`: the provider's own name for the reservation or the effect, at most 512 characters. `why`: what made
  * it `unknown` or `refused`, for the sink's own log. `acceptedAs`, with `unknown` from `post` or `lookUp`: the provider

@@ -1,5 +1,5 @@
 /** Calls the vendor's hooks, and only once the journal holds what has led to the call. */
-import { type HookName, hookFor, OUTCOMES, type Outcome } from './hooks.ts';
+import { type HookName, hookFor, OUTCOMES, type Outcome, refuseLongReference } from './hooks.ts';
 import type { Journal, Reservation } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
@@ -19,7 +19,6 @@ export type Posted =
 
 type Attempted = Reservation & { readonly attempts?: number };
 
-const LONGEST_REFERENCE = 512;
 const UNKNOWN = { outcome: 'unknown', reference: '' } as const;
 
 const isOpen = ({ outcome }: { readonly outcome: Outcome }): boolean => outcome === 'unknown' || outcome === 'not now';
@@ -32,8 +31,7 @@ function toldIn<Name extends HookName>(name: Name, answer: unknown): Told<Name> 
   const { outcome, reference, acceptedAs } = Object(typeof answer === 'string' ? { outcome: answer } : answer);
   const own: readonly Outcome[] = OUTCOMES[name];
   if (!own.includes(outcome)) throw new Error(`its answer is none of: ${own.join(', ')}`);
-  if (String(reference).length > LONGEST_REFERENCE)
-    throw new Error(`its reference has more than ${LONGEST_REFERENCE} characters`);
+  refuseLongReference(reference);
   return { outcome, reference: String(reference ?? ''), ...(typeof acceptedAs === 'string' && { acceptedAs }) };
 }
 
