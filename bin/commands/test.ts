@@ -125,8 +125,8 @@ export function testCommand(): Command {
         Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) !== 'default'),
       );
       refuseIdle(options, `the role ${tester.name}`, (name) => !tester.obeys(name));
-      const { case: cases, header: headers = [] } = options;
-      const asked = { ...options, ...(cases && { cases }), headers };
+      const { case: cases, header: headers = [], ...others } = options;
+      const asked = { ...others, ...(cases && { cases }), headers };
       const { logs = [] } = await runAndShow(options, (own) => tester.test(target, { ...asked, ...own }));
       if (logs.length > 0) printLogs(logs, options.verbose === true);
     });

@@ -3,6 +3,7 @@
  * optional peer, so the rest of the library does not import this folder.
  */
 
+import { refuseMisspeltOptions } from '../library/option-names.ts';
 import './version.ts';
 import type { DelegationPropertyName } from '../../model/delegation/property-names.ts';
 import type { SagaPropertyName } from '../../model/saga/property-names.ts';
@@ -110,8 +111,10 @@ export function systemSchedules(
 function schedulesOf<Id extends string, Act, Kind extends AnyScenario>(
   kind: SystemKind<Act, Kind>,
   document: Input,
-  { draft = 'reference', faults = 'main', despiteLint = false }: ScheduleOptions,
+  options: ScheduleOptions,
 ): Schedules<Id, Kind> {
+  refuseMisspeltOptions('an arbitrary of schedules', options);
+  const { draft = 'reference', faults = 'main', despiteLint = false } = options;
   const subjectUnder = (under: Input): SimulationInput => {
     const asked = kind.name === 'system' ? given(under, {}) : given(document, { draft: under as DraftInput });
     const subject = simulationInputFrom(asked.file, { ...asked, faults, despiteLint });

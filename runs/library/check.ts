@@ -16,6 +16,7 @@ import type { ByteSource } from '../inputs/stream.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { type DraftInput, draftGiven, isPath, pathOf } from './given.ts';
+import { refuseMisspeltOptions } from './option-names.ts';
 import { type Control, finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 
 /** A path or file URL; the lines, each as text or as a value, with the header first; or a stream of bytes. */
@@ -45,6 +46,7 @@ export interface CheckOptions extends Omit<RunOptions, keyof Control | 'resume'>
  * expect(ok, text).toBe(true);
  */
 export async function check(trace: TraceInput, options: CheckOptions = {}): Promise<Outcome<TraceResult>> {
+  refuseMisspeltOptions('check', options);
   const path = isPath(trace) ? pathOf(trace) : undefined;
   refuseOverwriting(path, options);
   const { trust, rogueCoordinator = false } = options;

@@ -21,6 +21,7 @@ import { headerOfTest } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { pathOf } from './given.ts';
+import { refuseMisspeltOptions } from './option-names.ts';
 import type { Outcome, RunOptions } from './outcome.ts';
 import { concealed } from './target.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from './test-run.ts';
@@ -68,6 +69,7 @@ const DEPTH = 2;
 const SAMPLES = 200;
 
 export async function testEffects(file: string | URL, options: EffectsOptions = {}): Promise<EffectsTested> {
+  refuseMisspeltOptions('testEffects', options);
   const path = pathOf(file);
   refuseOverwriting(path, options);
   const { budgetMs, seconds, jobs, shard } = limitsOf(options);

@@ -17,6 +17,7 @@ import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { type CheckOptions, sourceOf, type TraceInput } from './check.ts';
 import { isPath, pathOf } from './given.ts';
+import { refuseMisspeltOptions } from './option-names.ts';
 import { type Outcome, openRun } from './outcome.ts';
 import { finishTest } from './test-run.ts';
 
@@ -40,6 +41,7 @@ export async function checkPartyLog(
   log: TraceInput | { readonly logs: readonly TraceInput[] },
   options: PartyLogOptions,
 ): Promise<Outcome<ConformanceResult>> {
+  refuseMisspeltOptions('checkPartyLog', options);
   const all = typeof log === 'object' && 'logs' in log ? log.logs : [log];
   const paths = all.flatMap((each) => (isPath(each) ? pathOf(each) : []));
   if (all.length === 0 || new Set(all).size < all.length) throw usageError('give at least one log, and each only once');

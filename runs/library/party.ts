@@ -1,4 +1,5 @@
 /** Tests a real program against a role of the user's own system. */
+
 import { dirname, join, resolve } from 'node:path';
 import { bySchema } from '../../model/files/document.ts';
 import type { Effort } from '../../properties/results/effort.ts';
@@ -21,6 +22,7 @@ import { VERSION } from '../version.ts';
 import { type CaseLog, logText } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { refuseIdle } from './given.ts';
+import { refuseMisspeltOptions } from './option-names.ts';
 import type { Outcome, RunOptions } from './outcome.ts';
 import { type Naming, namingOf, type TargetInput, withTarget } from './target.ts';
 import { meansIn } from './target-options.ts';
@@ -47,6 +49,7 @@ export type PartyTarget = string | CreateParty | PartyObject;
 export const DEFAULT_RUNS = 20;
 
 export async function testParty(input: PartyTarget, given: PartyOptions): Promise<PartyTested> {
+  refuseMisspeltOptions('testParty', given);
   refuseOverwriting(undefined, given);
   const saved = given.schedule === undefined ? undefined : savedFailureIn(given.schedule);
   if (saved !== undefined) refuseIdle(given, 'a saved failure', (name) => name === 'runs');

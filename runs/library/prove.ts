@@ -1,4 +1,5 @@
 /** Proves the properties of a draft for any number of children and faults. */
+
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import { SEEDED_RUNS } from '../../properties/results/effort.ts';
 import type { ProofResult } from '../../properties/results/result.ts';
@@ -33,6 +34,7 @@ import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
 import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
+import { refuseMisspeltOptions } from './option-names.ts';
 import { finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { inSlices } from './work.ts';
 
@@ -76,6 +78,7 @@ interface Asked {
 export async function prove(options: ProveOptions = {}): Promise<Proof> {
   if (typeof options !== 'object' || options instanceof URL)
     throw usageError('prove takes options: write prove({ draft, document })');
+  refuseMisspeltOptions('prove', options);
   const asked = given(options.document ?? STRICT_EXAMPLE, options);
   const mostViews = integerFrom('--max-views', options.maxViews ?? MAX_VIEWS, 1, 100_000_000);
   const runs = integerFrom('--runs', options.runs ?? CROSS_CHECK_RUNS, 0, 1_000_000);

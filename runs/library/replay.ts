@@ -1,4 +1,5 @@
 /** The schedule of a saved failure, run again against today's machines or another draft. */
+
 import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
@@ -19,6 +20,7 @@ import { draftOf, systemFrom, systemUnder } from '../inputs/recorded-system.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { draftGiven, type Input, isPath, pathOf } from './given.ts';
+import { refuseMisspeltOptions } from './option-names.ts';
 import { type Control, finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 
 export interface ReplayOptions extends Omit<RunOptions, keyof Control | 'resume'> {
@@ -35,6 +37,7 @@ export interface Replayed extends Outcome<ReplayResult> {
 
 /** `failure`: an id under `.finality/failures`, a path, or one of the `failures` of `simulate`. */
 export async function replay(failure: Input, options: ReplayOptions = {}): Promise<Replayed> {
+  refuseMisspeltOptions('replay', options);
   refuseOverwriting(undefined, options);
   const { path, json } = isPath(failure) ? failureJson(pathOf(failure)) : { path: undefined, json: parsed(failure) };
   const draft = options.draft === undefined ? undefined : draftGiven(options.draft);

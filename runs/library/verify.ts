@@ -41,6 +41,7 @@ import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
 import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
+import { refuseMisspeltOptions } from './option-names.ts';
 import { finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { inSlices } from './work.ts';
 
@@ -149,6 +150,7 @@ export async function verificationOf(input: Input, options: VerifyOptions): Prom
 }
 
 export async function verify(input: Input, options: VerifyOptions = {}): Promise<Verification> {
+  refuseMisspeltOptions('verify', options);
   const asked = given(input, options);
   const search = searchFor(asked, options);
   refuseOverwriting(asked.file, options);
