@@ -8,6 +8,7 @@ export const LONGEST: readonly string[] = [
   'test/bin/commands/prove.slow.test.ts',
   'test/conformance/party/model-written.full.test.ts',
   'test/conformance/system/faulty.slow.test.ts',
+  'test/drafts/author.full.test.ts',
   'test/effects/known-faults/reported-1.full.test.ts',
   'test/effects/known-faults/reported-2.full.test.ts',
   'test/effects/known-faults/reported-twins.full.test.ts',
@@ -19,6 +20,8 @@ export const LONGEST: readonly string[] = [
   'test/pipelines/pipelines.slow.test.ts',
   'test/projects/projects.full.test.ts',
   'test/released/stored.slow.test.ts',
+  'test/sims/authors/side-by-side.full.test.ts',
+  'test/sims/model-checker/covered-states.full.test.ts',
 ];
 
 const isLong = ({ moduleId }: TestSpecification): boolean => LONGEST.includes(relative(ROOT, moduleId));

@@ -26,11 +26,10 @@ export const COMPOSITE_MUTANTS = MUTATIONS.map(({ id }) => {
   return { draft, original: withoutMutation(draft), setting };
 });
 
-const PURCHASE = delegationFrom(taskExample('purchase'));
-
 export const TASK_MUTANTS: readonly Mutant[] = GATE_FAMILY.mutations.map(({ id }) => {
   const draft = trusted(GATE_FAMILY.parse(`gate-reference+${id}`));
-  const [setting] = settingsOfTask({ ...PURCHASE, taskClass: draft.mutation?.taskClass ?? PURCHASE.taskClass });
+  const task = delegationFrom(taskExample(draft.mutation?.example ?? 'purchase'));
+  const [setting] = settingsOfTask({ ...task, taskClass: draft.mutation?.taskClass ?? task.taskClass });
   return { draft, original: GATE_FAMILY.withoutMutation(draft), setting: setting as NamedSetting };
 });
 
