@@ -1,9 +1,11 @@
 /** A policy is written from one real command, and a pull request then changes an option of that command. */
+
 import { rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { folder } from '../bin/folder.ts';
+import { AgentProcess, bundled, remove as removeAgent } from '../examples/a2a/agent-process.ts';
 
 const { path, finality, written, remove } = folder();
 const ACT = 'examples/invoice-strict.composite.json';
@@ -30,7 +32,6 @@ const gate = () => finality(['gate', 'latest', '--policy', 'policy.json']);
 const COMPARE = 'compare reference reference --workers 1';
 const VERIFY = 'verify --children 1 --allow none';
 const SINK = 'test sink builtin:reference';
-const AGENT = 'test agent builtin:reference --case card';
 
 /** A command, the options of the policy, and weaker options with the reason that the gate must give. */
 const WEAKER: readonly (readonly [command: string, options: string, weaker: Record<string, string>])[] = [
@@ -98,10 +99,9 @@ const WEAKER: readonly (readonly [command: string, options: string, weaker: Reco
   ['mutate --workers 1', '--only M-17', { '--only M-01': 'no longer required' }],
   [`${SINK} --case timer-log-empty`, '--level should', { '': 'level SHOULD' }],
   [`${SINK} --case timer-log-empty`, '--runs 4', { '--runs 2': 'random schedules is 2' }],
-  [AGENT, '', { '--order rest': 'default --order' }],
 ];
 
-test.each(WEAKER)('%s %s', (command, options, weaker) => {
+function expectRefusals(...[command, options, weaker]: (typeof WEAKER)[number]): void {
   writePolicyOf(`${command} ${options}`);
   const { out: ofItsOwnRun } = gate();
   for (const [changed, reason] of Object.entries(weaker)) {
@@ -110,6 +110,16 @@ test.each(WEAKER)('%s %s', (command, options, weaker) => {
     const { code, out } = gate();
     expect.soft([code === 1 || code === 2, out], changed).toEqual([true, expect.stringContaining(reason)]);
   }
+}
+
+test.each(WEAKER)('%s %s', expectRefusals);
+
+test('test agent with another --order', async () => {
+  const agent = await AgentProcess.start(bundled('agent'), 'weaker-order');
+  onTestFinished(() => agent.kill().then(removeAgent));
+  expectRefusals(`test agent ${agent.url} --yes-sandbox --case card`, '--order screws', {
+    '--order rest': 'the --order',
+  });
 });
 
 test('a policy from a draft file that changes nothing yet accepts its first change, and more faults', () => {
