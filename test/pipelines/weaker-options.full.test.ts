@@ -117,9 +117,13 @@ test.each(WEAKER)('%s %s', expectRefusals);
 test('test agent with another --order', async () => {
   const agent = await AgentProcess.start(bundled('agent'), 'weaker-order');
   onTestFinished(() => agent.kill().then(removeAgent));
-  expectRefusals(`test agent ${agent.url} --yes-sandbox --case card`, '--order screws', {
-    '--order rest': 'the --order',
-  });
+  expectRefusals(
+    `test agent ${agent.url} --yes-sandbox --case card --sources examples/a2a/agent/main.ts`,
+    '--order screws',
+    {
+      '--order rest': 'the --order',
+    },
+  );
 });
 
 test('a policy from a draft file that changes nothing yet accepts its first change, and more faults', () => {

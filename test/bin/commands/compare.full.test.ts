@@ -28,11 +28,12 @@ describe('finality compare', () => {
       falls: 1,
       setting: 'nothing goes wrong',
       schedule: [
+        { text: 'child 1 reads the log: EMPTY' },
         { text: 'child 1 answers PREPARED' },
         { text: 'child 1: reservation timer expires' },
         { text: 'child 1 RELEASES its reservation' },
       ],
-      parting: { common: 2, instead: ['child 1 reads the log: EMPTY'] },
+      parting: { common: 3, instead: ['child 1 reads the log: EMPTY', 'child 1 tries to write ABORT'] },
     });
     const kept = finality('report', 'latest', '--format', 'annotations');
     expect(kept.stdout, 'the worst harm first').toMatch(
