@@ -1,8 +1,10 @@
-/** Replays each caught fault of `test/corpus/hooks/adapters` by its recorded case. */
+/** Replays each caught fault of `test/corpus/hooks/adapters` by its recorded case. `.ci/search` also runs the right designs. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runConformance } from '../../../runs/library/conformance.ts';
 import { inCorpus } from '../../corpus.ts';
+import { searchTest } from '../../search.ts';
 import { blamedIn } from './run.ts';
 
 const caughtBy: Record<string, string> = JSON.parse(readFileSync(inCorpus('hooks/adapters/caught-by.json'), 'utf8'));
@@ -13,3 +15,10 @@ test.each(Object.entries(caughtBy))('%s is caught by %s', async (name, id) => {
   const { result, text } = await runConformance('hooks', hooks, { ...options, cases: [id], maxFailures: 1 });
   expect(blamedIn(result), text).not.toEqual([]);
 });
+
+for (const name of ['python/right', 'redis/right', 'redis/right-watch', 'http/right', 'table/right'])
+  searchTest(`${name} passes the default run`, async () => {
+    const { hooks, ...options } = setUp(name, { kind: 'postgres', setup: migrate });
+    const { ok, text } = await runConformance('hooks', hooks, options);
+    expect(ok, text).toBe(true);
+  });
