@@ -32,7 +32,7 @@ export const learntSchema: z.ZodType<Learnt> = z
 const FAULTS = 'lost requests, lost replies and errors';
 
 const ERRORS_OF_FILES =
-  'an error when the hooks read from the data folder, so a lookup that answers absent after an error would pass. Writes there meet an error only in SQLite, and only in a module or a command';
+  'an error when the hooks read from the data folder, so a lookup that answers absent after an error would pass. Writes there meet an error only in SQLite with a journal file, only in a module or a command, and never in reverse';
 
 const ONE_INSTANCE =
   'several replicas of the hooks: concurrent calls went to one instance, so a lock within one process passes. A module or a command can have `replicas: 2`';

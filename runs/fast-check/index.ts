@@ -3,7 +3,6 @@
  * optional peer, so the rest of the library does not import this folder.
  */
 
-import { refuseMisspeltOptions } from '../library/option-names.ts';
 import './version.ts';
 import type { DelegationPropertyName } from '../../model/delegation/property-names.ts';
 import type { SagaPropertyName } from '../../model/saga/property-names.ts';
@@ -25,6 +24,7 @@ import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-
 import type { PlanRun } from '../library/fault-plan.ts';
 import { type DraftInput, given, type Input } from '../library/given.ts';
 import { onDemand } from '../library/on-demand.ts';
+import { refuseMisspeltOptions } from '../library/option-names.ts';
 import { Schedules } from './arbitrary.ts';
 import type { ModelOptions } from './models.ts';
 import { Player } from './player.ts';
@@ -103,9 +103,9 @@ export function sagaSchedules(
  */
 export function systemSchedules(
   system: Input,
-  { faults = 'main' }: Pick<ScheduleOptions, 'faults'> = {},
+  options: Pick<ScheduleOptions, 'faults'> = {},
 ): Schedules<string, OpenScenario> {
-  return schedulesOf(OPEN, system, { faults });
+  return schedulesOf(OPEN, system, options);
 }
 
 function schedulesOf<Id extends string, Act, Kind extends AnyScenario>(

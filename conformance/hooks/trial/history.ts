@@ -33,7 +33,7 @@ export type Call = readonly [hook: HookName, order: Order];
 /** To the kit, a reverse is a post with a parent. */
 export const kitHookOf = (hook: keyof Hooks): HookName => (hook === 'reverse' ? 'post' : hook);
 
-/** With `silence`, no reply comes for seconds. The other two replies are errors of a database. */
+/** With `silence`, no reply comes for seconds. The other replies are errors of a database. */
 export interface Fault extends CallFault<'silence' | 'conflict' | 'lock timeout' | 'I/O error'> {
   /** One of the faults under `has` of an effects file, which the mock carries out. */
   readonly quirk?: Quirk;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, expectTypeOf, test } from 'vitest';
 import type * as library from '../../../index.ts';
 import { check, checkPartyLog, prove, replay, simulate, testEffects, testParty, verify } from '../../../index.ts';
-import { compositeSchedules } from '../../../runs/fast-check/index.ts';
+import { compositeSchedules, systemSchedules } from '../../../runs/fast-check/index.ts';
 import { packaged, STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
 import { type OTHER_OPTIONS, refuseMisspeltOptions } from '../../../runs/library/option-names.ts';
 
@@ -33,6 +33,7 @@ test.each(Object.entries({ simulate, verify, check, replay, testEffects, testPar
 
 test('so do prove and the arbitraries of schedules', async () => {
   await expect(prove(misspelt)).rejects.toThrow('has no option "drafts"');
+  expect(() => systemSchedules(STRICT_EXAMPLE, Object({ fault: 'calm' }))).toThrow('has no option "fault"');
   expect(() => compositeSchedules(STRICT_EXAMPLE, misspelt)).toThrow('has no option "drafts"');
 });
 
