@@ -7,6 +7,7 @@
  */
 import { hasWorker, isFirst, isInverse, isRead, type Spec } from '../file/spec.ts';
 import { type CallEvent, callsIn, changesIn, type Event } from '../history/events.ts';
+import type { History } from '../history/history.ts';
 import { sentAt, timeOf } from '../history/time.ts';
 import type { Account } from './accounts.ts';
 import { type Observed, violatedBySaga } from './monitors.ts';
@@ -24,12 +25,14 @@ const COMMIT = 'commit';
 
 const sendingTimeOf = (event: Event): number => (event.type === 'call' ? sentAt(event) : timeOf(event));
 
-export function luckIn(account: Account, spec: Spec): readonly string[] {
+export function luckIn(account: Account, spec: Spec, history: History): readonly string[] {
   const { effect, events } = account;
   if (effect.atLeastOnce === true) return [];
   const takesKeys = spec.services.some(({ name, key }) => name === effect.at && key !== undefined);
+  const ownEvents = new Set(events);
+  const withWebhooks = history.events.filter((event) => ownEvents.has(event) || isWebhookAbout(account, event));
   /** A call that the harness has held is recorded after its retry, although the program had given it up before. */
-  const asSent = spec.isSystem ? events.toSorted((a, b) => sendingTimeOf(a) - sendingTimeOf(b)) : events;
+  const asSent = spec.isSystem ? withWebhooks.toSorted((a, b) => sendingTimeOf(a) - sendingTimeOf(b)) : withWebhooks;
   const observations = [...observationsOf(asSent, takesKeys), ...reportedEndOf(account, spec)];
   const violated = violatedBySaga(PROPERTIES, [BEGIN, COMMIT], observations);
 
@@ -38,6 +41,11 @@ export function luckIn(account: Account, spec: Spec): readonly string[] {
   const hasFallback = new Set(beginningCalls.map(({ label }) => label)).size > 1;
   const warned = PROPERTIES.filter((id) => violated.includes(id) && !(id === 'SAGA-KEY' && hasFallback));
   return warned.map((id) => `${effect.name} ${WARNINGS[id]} (${id})`);
+}
+
+function isWebhookAbout({ effect, order }: Account, event: Event): boolean {
+  if (event.type !== 'call' || event.news?.effect !== effect.name) return false;
+  return order.name === null || event.subject === order.name;
 }
 
 /** The end of the saga, if the program has reported an outcome. A program that has given its job up has reported none. */
@@ -59,8 +67,9 @@ function observationsOf(events: readonly Event[], takesKeys: boolean): readonly 
     }
     if (event.type !== 'call') return created;
 
-    const { verb } = event;
-    if (isRead(verb)) return [...resolvedBy(event, BEGIN), ...resolvedBy(event, COMMIT)];
+    const { verb, news } = event;
+    if (news?.isOfHold === true) return resolvedBy(event, BEGIN);
+    if (news !== undefined || isRead(verb)) return [...resolvedBy(event, BEGIN), ...resolvedBy(event, COMMIT)];
     if (isInverse(verb))
       return [[{ type: 'inverse.called', key: `undo-${verb}` }, BEGIN], ...resolvedBy(event, COMMIT)];
 
@@ -72,7 +81,7 @@ function observationsOf(events: readonly Event[], takesKeys: boolean): readonly 
   });
 }
 
-/** After a lookup or an undo that has succeeded, the outcome of the step is no longer unknown. */
+/** After a lookup or an undo that has succeeded, or a webhook that the program has acknowledged, the outcome of the step is no longer unknown. */
 const resolvedBy = ({ outcome }: CallEvent, step: string): readonly Observed[] =>
   outcome === 'ok' ? [[{ type: 'step.resolved', status: 'committed' }, step]] : [];
 

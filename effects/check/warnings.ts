@@ -18,7 +18,7 @@ export function warningsOf({ spec, history, accounts }: RuleInput): readonly str
   const askedForOnce = accounts.filter((account) => isAskedForOnce(account, history));
   const isEscalated = history.operations.some(({ outcome }) => outcome === 'escalated');
   return [
-    ...askedForOnce.flatMap((account) => luckIn(account, spec)),
+    ...askedForOnce.flatMap((account) => luckIn(account, spec, history)),
     ...uncomparedEffectsOf({ spec, history, accounts }).map(
       (name) => `"allOrNone" does not check ${name}: its "same" has no value in common with that of another effect`,
     ),

@@ -28,6 +28,7 @@ import { holdForRival, pauseClient, settle } from './short-waits.ts';
 interface Webhook extends WebhookEvent {
   readonly service: Service;
   readonly subject: string;
+  readonly news: NonNullable<CallEvent['news']>;
   /** It is cleared at the first delivery, so that no later one gets it. */
   fault: DeliveryFaultName | undefined;
   /** `flush` leaves it in the queue. */
@@ -75,18 +76,19 @@ export class Deliveries implements Outbox {
   /** `isInCall`: the call that has caused the change has no response yet. Only then can a webhook come early. */
   post(news: News, isInCall: boolean): void {
     const { context } = this;
-    const { call, subject } = news.thing;
+    const { call, subject, effect } = news.thing;
     const service = context.spec.services.find(({ name }) => name === call.effect.at);
     if (service === undefined || this.eventCount > MAX_DELIVERIES) return;
     const faults = allowed(DELIVERY_FAULT_NAMES, context.spec, call.effect).filter(
       (name) => isInCall || name !== 'webhook-early',
     );
+    const told = { effect, isOfHold: news.what === 'held' };
     for (const event of eventsOf(service, news, () => `evt_${context.nonce}_${++this.eventCount}`)) {
       const place = `${service.name} ${event.type}`;
       const wait = context.time?.at(place, ['a slow delivery', 'a late repeat'], call.effect);
       const fault = context.faultAt(place, faults);
       const isHeldBack = this.isWithholding || fault === 'webhook-late' || fault === 'webhook-with-request';
-      const webhook = { ...event, service, subject, fault, isHeldBack, wait };
+      const webhook = { ...event, service, subject, news: told, fault, isHeldBack, wait };
       this.waiting.add(webhook);
       if (!context.isTrying && faults.includes('webhook-twice')) this.earlier.push(webhook);
       if (this.isWithholding) this.withheld.add(webhook);
@@ -294,7 +296,8 @@ export class Deliveries implements Outbox {
 }
 
 /** The event of one delivery, before its response. */
-function eventOf({ service, type, subject }: Webhook, fault: DeliveryFaultName | null, incarnation: number): CallEvent {
+function eventOf(webhook: Webhook, fault: DeliveryFaultName | null, incarnation: number): CallEvent {
+  const { service, type, subject, news } = webhook;
   return {
     ...BLANK_CALL,
     from: service.name,
@@ -303,8 +306,8 @@ function eventOf({ service, type, subject }: Webhook, fault: DeliveryFaultName |
     incarnation,
     label: `webhook ${type}`,
     eventType: type,
+    news,
     fault,
-
     reply: NO_REPLY,
   };
 }

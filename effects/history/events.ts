@@ -202,6 +202,8 @@ export interface CallEvent extends Recorded {
   readonly variation?: 'key' | 'payload' | undefined;
   /** Of a webhook, such as `payment_intent.succeeded`. */
   readonly eventType?: string;
+  /** Of a webhook: the effect that it is about, and whether it only announces a hold, which says nothing of a later commit. */
+  readonly news?: { readonly effect: string; readonly isOfHold: boolean };
   status?: number;
   /** Like `reply`, without an id or a body. */
   briefReply?: string;
