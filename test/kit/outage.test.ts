@@ -1,17 +1,17 @@
 /** However long the log or the provider is away, what the kit does and keeps stays bounded. */
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { formOf } from '../../kit/hooks/wire.ts';
 import type { HookCall, Hooks, Row, SinkOptions } from '../../kit/sink/index.ts';
+import { fakeClockForEachTest } from './fake-clock.ts';
 import { type Provider, storeOver } from './parties.ts';
 import { scene } from './scene.ts';
 import { serialParty, timingOut } from './serial-party.ts';
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ['Date', 'performance', 'setTimeout', 'clearTimeout'] }));
-afterEach(() => void vi.useRealTimers());
+const fakeClock = fakeClockForEachTest({ toFake: ['Date', 'performance', 'setTimeout', 'clearTimeout'] });
 
 const notNow = (): 'not now' => 'not now';
 const silent = () => new Promise<never>(() => {});
-const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+const pass = (ms: number) => fakeClock().tickAsync(ms);
 
 /** Its journal answers at once, so only the faked timers take time. */
 function started(hooks: (provider: Provider) => Partial<SinkOptions['hooks']>, rows = new Map<string, Row>()) {

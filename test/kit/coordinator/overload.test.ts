@@ -1,15 +1,15 @@
 /** The coordinator lets a party catch up after a pause, and does not commit on promises that have run out. */
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { type Answer, Coordinator, type Ports } from '../../../kit/coordinator/coordinator.ts';
 import { backoffMs } from '../../../kit/coordinator/pacing.ts';
 import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
+import { fakeClockForEachTest } from '../fake-clock.ts';
 import { MemoryLog } from '../parties.ts';
 import { serialParty, timingOut } from '../serial-party.ts';
 
-beforeEach(() => void vi.useFakeTimers({ now: 0, toFake: ['Date', 'setTimeout'] }));
-afterEach(() => void vi.useRealTimers());
+const fakeClock = fakeClockForEachTest({ now: 0, toFake: ['Date', 'setTimeout'] });
 
-const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+const pass = (ms: number) => fakeClock().tickAsync(ms);
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 const RESPONSES: Readonly<Record<string, Answer>> = {

@@ -1,13 +1,13 @@
 /** Whatever the exported coordinator waits for, an operator is told after a minute, and finds it in the list. */
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { type Alert, type Answer, Coordinator, type Join, type Ports } from '../../../kit/coordinator/coordinator.ts';
 import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
+import { fakeClockForEachTest } from '../fake-clock.ts';
 import { MemoryLog } from '../parties.ts';
 
-beforeEach(() => void vi.useFakeTimers({ now: 0, toFake: ['Date', 'setTimeout'] }));
-afterEach(() => void vi.useRealTimers());
+const fakeClock = fakeClockForEachTest({ now: 0, toFake: ['Date', 'setTimeout'] });
 
-const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+const pass = (ms: number) => fakeClock().tickAsync(ms);
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 const fails = () => Promise.reject(new Error('connection refused'));
 const hangs = () => new Promise<never>(() => {});
@@ -145,7 +145,7 @@ test.each([
     ['UNPOSTED', fails, 'COMMIT_DECIDED'],
     ['STALLED', says('CANNOT_POST'), 'STALLED'],
   ] as const) {
-    vi.setSystemTime(0);
+    fakeClock().setSystemTime(0);
     const saved = new Map<string, Join>();
     for (const start of ['first', 'second']) {
       const told: Alert[] = [];
@@ -182,8 +182,8 @@ test('on a clock without pause, a finished composite keeps no timer beyond its d
   const clock = { now: () => Date.now(), until: (time: number) => pause(time - Date.now()) };
   life({}, undefined, undefined, { clock });
   await pass(TRIP.deadlineAt);
-  expect(vi.getTimerCount()).toBe(0);
-  vi.setSystemTime(0);
+  expect(fakeClock().countTimers()).toBe(0);
+  fakeClock().setSystemTime(0);
   const { alerts } = life({ 'sink.commit hotel': hangs }, undefined, undefined, { clock });
   await pass(59_999);
   expect(alerts).toEqual([]);
