@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decided, EMPTY_BASELINE, policyOf, type RunRecord } from '../../reports/index.ts';
 import { objectionsToRun } from '../../reports/policy/single-run.ts';
+import { runsOf } from '../level.ts';
 import {
   ASKED,
   changedSince,
@@ -61,7 +62,7 @@ test('a job is green exactly when the rules say so', () => {
       expect(isGreen(state), `job ${state.job}: ${outcomeOf(state)}`).toBe(outcomeOf(state) === 'green');
     }
   });
-  fc.assert(agrees, { numRuns: 400 });
+  fc.assert(agrees, { numRuns: runsOf(400) });
   expect(seen.size).toBe(4);
 });
 
@@ -78,7 +79,7 @@ test('tests that are given the policy put no failure into a cache, and fail the 
       if (state.isRerun) seen.add(isGreen(state) ? 'a green rerun' : 'a red rerun');
     }
   });
-  fc.assert(holds, { numRuns: 100 });
+  fc.assert(holds, { numRuns: runsOf(100) });
   expect(seen.size).toBe(3);
 });
 

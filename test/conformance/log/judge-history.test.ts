@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Operation, Read, Write } from '../../../conformance/log/history.ts';
 import { judgeHistory } from '../../../conformance/log/judge-history.ts';
 import type { Decision } from '../../../model/names.ts';
+import { runsOf } from '../../level.ts';
 
 interface State {
   readonly value: Decision;
@@ -58,14 +59,14 @@ const write = fc
 const histories = fc.array(fc.oneof(read, write), { maxLength: 6 });
 
 describe('a history of one register', () => {
-  property.prop([histories], { numRuns: 5_000 })(
+  property.prop([histories], { numRuns: runsOf(5_000) })(
     'is accepted exactly if some order of its operations explains every answer',
     (history) => {
       expect(judgeHistory(history).length === 0).toBe(hasOrder(history));
     },
   );
 
-  property.prop([histories, fc.nat()], { numRuns: 1_000 })(
+  property.prop([histories, fc.nat()], { numRuns: runsOf(1_000) })(
     'is judged alike in whatever order it is listed',
     (history, by) => {
       const turned = history.map((_, index) => history[(index + by) % history.length] as Operation);

@@ -6,6 +6,7 @@ import lease from '../../../examples/parties/lease.ts';
 import payment from '../../../examples/parties/payment.ts';
 import quorumLog from '../../../examples/systems/quorum-log.ts';
 import { checkPartyLog } from '../../../index.ts';
+import { runsOf } from '../../level.ts';
 
 const IDENTITY = { id: 'bank', role: 'bank', index: 0, parties: { bank: ['bank'], shop: ['a', 'b', 'c'] } };
 
@@ -41,7 +42,7 @@ const happening = fc.oneof(fc.constant('crash' as const), fc.tuple(fc.constantFr
 const happenings = fc.array(happening, { minLength: 3, maxLength: 12 });
 const checked = (lines: readonly (object | string)[], system: object = payment) =>
   checkPartyLog(lines as never, { system: system as never });
-const FEW = { numRuns: 20 };
+const FEW = { numRuns: runsOf(20) };
 
 test('the logs of right banks pass, also if they are written in turns to one file', async () => {
   await fc.assert(

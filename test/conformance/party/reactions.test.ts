@@ -12,12 +12,19 @@ import {
   testParty,
 } from '../../../index.ts';
 import type { RoleDefinition } from '../../../model/system/definition.ts';
+import { byLevel } from '../../level.ts';
 import { xstateParty } from './xstate-party.ts';
 
 type Change = (reaction: Required<PartyReaction>, method: string) => unknown;
 
 const BANK = { options: { system: payment, as: 'bank' }, right: xstateParty(payment.roles.bank as RoleDefinition) };
-const LOCK = { options: { system: lease, as: 'lock' }, right: xstateParty(lease.roles.lock as RoleDefinition) };
+const lockIn = (system: typeof lease) => ({
+  options: { system, as: 'lock' },
+  right: xstateParty(lease.roles.lock as RoleDefinition),
+});
+/** Each test searches its model anew, and the example's bound of three leases makes most of the states. */
+const twoLeases: typeof lease = { ...lease, within: ({ lock }) => lock.every(({ context }) => context.lease <= 2) };
+const LOCK = lockIn(byLevel({ run: twoLeases, full: lease }));
 const CHECKOUT = { options: { system: order, as: 'checkout' }, right: checkout };
 type Role = { readonly options: PartyOptions; readonly right: CreateParty };
 
@@ -170,7 +177,7 @@ describe('a run is no plain pass', () => {
 
 test('a pass says which bounds of the model have left steps out', async () => {
   const unseenOf = async (role: Role) => (await testChanged(role, (each) => each)).result.unseen;
-  expect(await unseenOf(LOCK)).toEqual([
+  expect(await unseenOf(lockIn(lease))).toEqual([
     expect.stringContaining('`within`'),
     expect.stringContaining('more than 3 RELEASE'),
     expect.stringContaining('more than 1 crash of lock'),

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { runsOf } from '../../level.ts';
 import { seedOr } from '../../search.ts';
 import { attempted, draftOf, objectionsTo, type Surroundings, textOfDraft } from './composed.ts';
 
@@ -302,7 +303,7 @@ describe('secrets', () => {
         expect(objectionsTo(draft)).toBe('');
       },
     );
-    fc.assert(property, { seed: seedOr(1), numRuns: 300 });
+    fc.assert(property, { seed: seedOr(1), numRuns: runsOf(300) });
   });
 });
 
@@ -331,7 +332,7 @@ it('makes of any services a draft that lacks at most commands and ports, or an e
     const isExpected = (line: string) => /^ |^$|Nothing says how this service is started|names no program/.test(line);
     expect(objections.filter((line) => !isExpected(line))).toEqual([]);
   });
-  fc.assert(property, { seed: seedOr(1), numRuns: 500 });
+  fc.assert(property, { seed: seedOr(1), numRuns: runsOf(500) });
 });
 
 it('says if the image has a folder elsewhere than the project', () => {

@@ -6,6 +6,7 @@ import { guessFrom } from '../../../effects/learn/guess.ts';
 import { relayedSigns } from '../../../effects/learn/relayed.ts';
 import { readSpec } from '../../../effects/reader/read.ts';
 import { EFFECTS, type EffectsFile } from '../../../runs/roles.ts';
+import { runsOf } from '../../level.ts';
 import { ENCODINGS } from '../../model/saved-forms.ts';
 import { seedOr } from '../../search.ts';
 
@@ -101,7 +102,7 @@ describe('a HAR file', () => {
           for (const secret of secrets) expect(printed).not.toContain(secret);
         },
       ),
-      { seed: seedOr(1), numRuns: 25 },
+      { seed: seedOr(1), numRuns: runsOf(25) },
     ));
 
   it('gives the same draft however it was saved', async () => {
@@ -242,7 +243,7 @@ it('a file with any member replaced gives a draft that the reader accepts, or an
     fc.asyncProperty(files, fc.nat(300), fc.jsonValue({ maxDepth: 1 }), async (...parts) => {
       expect(await learnt(damaged(...parts))).toBeTruthy();
     }),
-    { seed: seedOr(1), numRuns: 100 },
+    { seed: seedOr(1), numRuns: runsOf(100) },
   );
 });
 
