@@ -127,13 +127,23 @@ async function releasedOrders(trial: HooksTrial, { call: { act } }: Order): Prom
   return [wasHeld, await ended(trial, trial.driver.order({ act }), 'release')];
 }
 
-/** The hooks may decline a reservation for days. If they accept one, it must last at least as long as a usual reservation. */
-async function expectLongReservationToLast(trial: HooksTrial, clock: HooksClock, usualMs: number): Promise<void> {
+/**
+ * The hooks may decline a reservation for days. If they accept one, it must last at least as long as a usual reservation.
+ * The result is its order once that is posted, or no order if the hooks have declined.
+ */
+async function postAfterLongReservation(
+  trial: HooksTrial,
+  clock: HooksClock,
+  usualMs: number,
+): Promise<readonly Order[]> {
   const since = clock.now;
   const order = trial.driver.order({ holdMs: LONG_HOLD_MS });
-  if ((await answered(trial, 'reserve', order)) !== 'done') return void (await answered(trial, 'release', order));
+  if ((await answered(trial, 'reserve', order)) !== 'done') {
+    await answered(trial, 'release', order);
+    return [];
+  }
   await almostExpire(trial, clock, order, since, usualMs);
-  await ended(trial, order, 'post');
+  return [await ended(trial, order, 'post')];
 }
 
 export async function letTimePass(trial: HooksTrial): Promise<void> {
@@ -145,9 +155,13 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   const reservesInLedger = trial.canReserve && trial.driver.accounts !== undefined;
   if (trial.canReserve) await almostExpire(trial, clock, order, since);
   if (trial.canReserve && !trial.driver.hasProviderRecords) trial.unseen.add(LONGER_LIMITS);
-  const orders = [await ended(trial, order, 'post'), ...(await releasedOrders(trial, order))];
-  for (const each of orders) await expectKnown(trial, each);
-  if (reservesInLedger) await expectLongReservationToLast(trial, clock, order.call.holdMs);
+  await expectKnown(trial, await ended(trial, order, 'post'));
+  /** A restart ends the timers that a post or a release has started. So orders of both kinds end after the last restart before the day. */
+  const laterOrders = [
+    ...(reservesInLedger ? await postAfterLongReservation(trial, clock, order.call.holdMs) : []),
+    ...(await releasedOrders(trial, order)),
+  ];
+  for (const each of laterOrders) await expectKnown(trial, each);
   const abandoned = reservesInLedger ? await held(trial, {}) : undefined;
   await skip(trial, clock, clock.now + MORE_THAN_A_DAY_MS, 'a day passes');
   await restarted(trial);
@@ -155,7 +169,7 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   if (abandoned !== undefined) await answered(trial, 'release', abandoned);
   await trial.money.afterCalls();
   await trial.money.compareAll(undefined, 'After a day in which only the jobs and timers of the hooks could change it');
-  for (const each of orders) {
+  for (const each of [order, ...laterOrders]) {
     await anotherOrderComesAndGoes(trial, each);
     await expectKnown(trial, each, 'hooks/forgets-key');
   }

@@ -52,6 +52,11 @@ export const wallet =
     const sweepInLoop = async () => {
       while (await sleep(600_000, true, { signal: closed.signal }).catch(() => false)) sweep(300);
     };
+    const purgeByTimer = (key: string, state: string) => {
+      if (!is(`timer purges ${state}`)) return;
+      const purge = () => change(dataDir, (books) => delete books.holds[key]);
+      sleep(86_400_000, true, { signal: closed.signal }).then(purge, () => {});
+    };
     if (is('sweeps at its start')) sweep(300);
     if (is('sleeping sweeper')) void sweepInLoop();
     return {
@@ -72,12 +77,14 @@ export const wallet =
         const hold = books.holds[key];
         if (hold?.state !== 'held') return hold?.state === 'posted' ? 'done' : 'refused';
         hold.state = 'posted';
+        purgeByTimer(key, 'posted');
         if (is('fee')) add(books, hold.account, -30);
         return 'done';
       }),
       release: atomic((books, { key }) => {
         books.holds[key] ??= { state: 'released', account: '', amount: 0, at: Date.now(), seconds: 0 };
         if (books.holds[key].state === 'held') giveBack(books, books.holds[key]);
+        purgeByTimer(key, 'released');
         return 'done';
       }),
       lookup: ({ key }) => (booksIn(dataDir).holds[key]?.state === 'posted' ? 'done' : 'absent'),

@@ -15,6 +15,8 @@ export const WALLET_BUGS: Readonly<Record<string, Bug>> = {
   'lazy expiry': ['reserve', 'hold-ends-early', 'time'],
   'purges posted': ['lookUp', 'forgets-key', 'time'],
   'purges released': ['reserve', 'forgets-key', 'time'],
+  'timer purges posted': ['lookUp', 'forgets-key', 'time'],
+  'timer purges released': ['reserve', 'forgets-key', 'time'],
   'gives back twice': ['release', 'wrong-balance', 'plain'],
   'gives nothing back': ['release', 'wrong-balance', 'plain'],
   'expiry keeps the money': ['release', 'wrong-balance', 'time'],
