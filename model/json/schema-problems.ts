@@ -51,16 +51,24 @@ function reasonOf(issue: Issue, input: unknown): string {
   return issue.message.replace(/^Invalid input: /, '').replace(/^./, (first) => first.toUpperCase());
 }
 
+/** The bound of a string is a number of characters. */
+function amountOf(bound: number | bigint, origin: string): string {
+  if (origin !== 'string') return String(bound);
+  return `${bound} ${bound === 1 ? 'character' : 'characters'}`;
+}
+
 function remedyOf(issue: Issue): string {
   switch (issue.code) {
     case 'invalid_type':
       return `Write ${issue.expected === 'int' ? 'an integer' : `a value of type ${issue.expected}`} here.`;
     case 'invalid_value':
       return `Write one of: ${issue.values.map((value) => JSON.stringify(value)).join(', ')}.`;
+    case 'invalid_format':
+      return issue.format === 'date' ? 'Write the year, month and day, as in "2027-03-31".' : 'Correct the value.';
     case 'too_small':
-      return `Use at least ${String(issue.minimum)}.`;
+      return `Use at least ${amountOf(issue.minimum, issue.origin)}.`;
     case 'too_big':
-      return `Use at most ${String(issue.maximum)}.`;
+      return `Use at most ${amountOf(issue.maximum, issue.origin)}.`;
     case 'custom': {
       const remedy: unknown = issue.params?.remedy;
       return typeof remedy === 'string' ? remedy : 'Correct the value.';

@@ -18,6 +18,15 @@ describe('what a schema found is told as pointer, reason and remedy', () => {
     expect(problems(even(), 1)[0]?.remedy).toBe('Correct the value.');
   });
 
+  test('the remedy for a date shows its form', () => {
+    expect(problems(z.iso.date(), '31.03.2027')[0]?.remedy).toBe('Write the year, month and day, as in "2027-03-31".');
+  });
+
+  test('the bound of a string is a number of characters', () => {
+    expect(problems(z.string().min(1), '')[0]?.remedy).toBe('Use at least 1 character.');
+    expect(problems(z.string().max(2), 'abc')[0]?.remedy).toBe('Use at most 2 characters.');
+  });
+
   test('other kinds of issues still have a remedy', () => {
     expect(problems(z.number().multipleOf(5), 3)[0]?.remedy).toBe('Correct the value.');
   });
